@@ -11,7 +11,8 @@ struct CheckPass {
   let symbols: TraceSymbols
 
   init(_ options: CheckOptions, symbols: TraceSymbols) {
-    (self.options, self.symbols) = (options, symbols)
+    self.options = options
+    self.symbols = symbols
     symbols.run.allowedNames = options.allowed
     checker = EventChecker(symbols: symbols, layers: options.layers, catalogue: options.catalogue)
     halfSteps = HalfStepFilter(symbols: symbols)
@@ -42,14 +43,18 @@ struct CheckPass {
 
   /// Takes in a whole input; the checker and the statistics each get a thread if the options allow it.
   mutating func consider(_ input: inout TraceInput, beside others: [TraceInput.Analysis] = []) {
-    let (checker, collector, halfSteps) = (Separate(checker), Separate(collector), Separate(halfSteps))
+    let checker = Separate(checker)
+    let collector = Separate(collector)
+    let halfSteps = Separate(halfSteps)
     input.forEachBatch(
       passTo: [
         { checker.value.consider($0, in: $1) },
         { collector.value?.consider(halfSteps.value.filter($0, in: $1), dialect: $1.dialect) },
       ] + others,
       usesThreads: options.usesThreads)
-    (self.checker, self.collector, self.halfSteps) = (checker.value, collector.value, halfSteps.value)
+    self.checker = checker.value
+    self.collector = collector.value
+    self.halfSteps = halfSteps.value
     // The diagnosis of that many groups takes most of the time, and the end of a part of the logs is no state.
     if input.exceedsSizeLimit, !options.keepsStatisticsAtLimit { self.collector = nil }
   }

@@ -83,7 +83,8 @@ extension CheckPass {
     if isLarge { Allocator.releaseFreeMemory() }
     let whole = checker.finishInput(isStrict: options.propertyKinds != nil, tellsChapters: true)
     // Replacing the checker frees its memory, just before the statistics need the most.
-    (excuses, checker) = (checker.excuses, EventChecker(symbols: symbols, layers: []))
+    excuses = checker.excuses
+    checker = EventChecker(symbols: symbols, layers: [])
     if isLarge { Allocator.releaseFreeMemory() }
     let report = options.propertyKinds.map { whole.restricted(to: $0) } ?? whole
     let assumedStarts = input.files.flatMap { file in

@@ -28,7 +28,8 @@ package struct CounterexampleTrace {
     var checker = EventChecker(symbols: symbols)
     for event in events { checker.consider(event, dialect: dialect) }
     let report = checker.finish()
-    (isRejected, hasDeviation) = (report.verdict == .violates, !report.deviations.isEmpty)
+    isRejected = report.verdict == .violates
+    hasDeviation = !report.deviations.isEmpty
   }
 
   /// Records a run of the Raft model, with the shortest continuation that makes `check` reject it, if it needs one.

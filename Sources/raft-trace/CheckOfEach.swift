@@ -87,9 +87,11 @@ struct CheckOfEach {
       let result = try TraceChecker.check(paths: run.paths, options: job.options)
       Redaction.apply(to: result.symbols)
       result.quoteGuessedLines()
-      let (name, status) = (Redaction.path(path), Int(job.policy.status(of: result).rawValue))
+      let name = Redaction.path(path)
+      let status = Int(job.policy.status(of: result).rawValue)
       var context = ReportContext(result)
-      (context.failingWarnings, context.failingState) = (job.policy.failingWarnings, job.policy.failingState)
+      context.failingWarnings = job.policy.failingWarnings
+      context.failingState = job.policy.failingState
       var row = ClusterRow(name, result, exitStatus: status, withJSON: job.withJSON)
       row.testerOutput = run.testerOutput.map { Redaction.path($0) }
       return (

@@ -58,7 +58,8 @@ struct CommandInput {
   /// - Returns: the files to read again; nil if they were not read.
   func surveyForRedaction() throws -> RereadableFiles? {
     guard Redaction.isActive else { return nil }
-    let (rereadable, symbols) = (try RereadableFiles(files.paths), TraceSymbols())
+    let rereadable = try RereadableFiles(files.paths)
+    let symbols = TraceSymbols()
     _ = try read(rereadable, symbols: symbols, reportsErrors: false) { _, _ in }
     Redaction.apply(to: symbols)
     return rereadable

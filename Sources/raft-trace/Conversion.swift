@@ -35,7 +35,8 @@ struct Conversion {
   ) throws -> TraceInput {
     var trace = try input.open(files ?? surveyed, symbols: symbols)
     var first: [(events: [TraceEvent], batch: TraceInput.Batch)] = []
-    var (events, count): ([TraceEvent], Int) = ([], 0)
+    var events: [TraceEvent] = []
+    var count = 0
     while let batch = trace.read(into: &events) {
       first.append((events, batch))
       count += events.count

@@ -25,7 +25,8 @@ struct FollowingCheck {
     if Console.isTerminal(Platform.standardError) {
       Console.say("raft-trace: following the input; press Ctrl-C for the summary")
     }
-    var (nextReview, nextScan) = (Duration.zero, Duration.zero)
+    var nextReview = Duration.zero
+    var nextScan = Duration.zero
     var behindSince = now
     while !Interruption.isWanted {
       if now >= nextScan {
@@ -69,7 +70,8 @@ struct FollowingCheck {
     Redaction.apply(to: result.symbols)
     // After a gap, a line's number may denote another line.
     if live.input.gapCount == 0 { result.quoteGuessedLines() }
-    let (status, gaps) = (command.policy.status(of: result), live.input.gapCount)
+    let status = command.policy.status(of: result)
+    let gaps = live.input.gapCount
     if command.output == .json {
       try Console.write(LiveJSON.summary(of: result, gaps: gaps, exitStatus: Int(status.rawValue)))
     } else {

@@ -190,7 +190,10 @@ struct LineExcerpts {
         latestKept = source.lineCount
       }
       let distant = source.lineCount - contextLength - 1
-      if distant > latestKept { (source.texts[distant], source.labels[distant]) = (nil, nil) }
+      if distant > latestKept {
+        source.texts[distant] = nil
+        source.labels[distant] = nil
+      }
     }
     return source
   }

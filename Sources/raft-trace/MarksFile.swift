@@ -44,7 +44,8 @@ struct MarksFile {
       Console.say("raft-trace: --marks was ignored, because the trace has no timestamps")
       return []
     }
-    let (clock, period) = (ClockWords(result.symbols), result.diagnosis.statistics?.period)
+    let clock = ClockWords(result.symbols)
+    let period = result.diagnosis.statistics?.period
     let first = max(period?.since ?? logs.lowerBound, logs.lowerBound)
     let last = min(period?.until ?? logs.upperBound, logs.upperBound)
     var marks: [UserMark] = []
@@ -76,7 +77,8 @@ struct MarksFile {
     rest = rest.drop(while: Self.separators.contains)
     let afterDash = rest.dropFirst(Self.dashes.first(where: { rest.hasPrefix($0) })?.count ?? 0)
     if let (time, label) = Self.time(atStartOf: afterDash.drop(while: Self.separators.contains)) {
-      (end, rest) = (time, label)
+      end = time
+      rest = label
     }
     let isQuoted =
       line[..<rest.startIndex].last == "\""
@@ -103,7 +105,8 @@ struct MarksFile {
   private static func time(atStartOf text: Substring) -> (TimeWindow.Bound, Substring)? {
     let ends = Array(text.indices.prefix(timeLengthMaximum).dropFirst()) + [text.endIndex]
     for end in ends.reversed() {
-      let (time, rest) = (text[..<end], text[end...])
+      let time = text[..<end]
+      let rest = text[end...]
       let isWhole =
         rest.first.map(separators.contains) ?? true || rest.hasPrefix(": ")
         || dashes.contains { rest.hasPrefix($0) }

@@ -3,7 +3,9 @@ import Testing
 
 @Suite("Green means that the cluster was safe and available", .long, .serialized)
 struct AssessmentTests {
-  private static let (green, yellow, red) = ("\u{1B}[32m", "\u{1B}[33m", "\u{1B}[1;7;31m")
+  private static let green = "\u{1B}[32m"
+  private static let yellow = "\u{1B}[33m"
+  private static let red = "\u{1B}[1;7;31m"
 
   private func screen(_ options: String, _ run: String) throws -> String {
     let outcome = try Sandbox().run(

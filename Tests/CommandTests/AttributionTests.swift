@@ -14,7 +14,8 @@ struct AttributionTests {
   }
 
   @Test func aMissingLeaderComesBeforeTheTimeoutsThatItCauses() throws {
-    let (own, peers) = ("4d1e77a0b3c95f28", ["6b02c8e1f7a43d59", "9f35d0a2c6e81b74"])
+    let own = "4d1e77a0b3c95f28"
+    let peers = ["6b02c8e1f7a43d59", "9f35d0a2c6e81b74"]
     let rounds = [6, 7].flatMap { term in
       ([
         "is starting a new election at term \(term - 1)", "became candidate at term \(term)",

@@ -12,7 +12,8 @@ struct ClusterScreenTests {
   ])
   func theStateIsTheSecondParagraph(folder: String, state: String, height: Int) throws {
     let text = try Sandbox().run("cd \(folder) && raft-trace check .").output
-    let (lines, paragraphs) = (text.split(separator: "\n"), text.split(separator: "\n\n"))
+    let lines = text.split(separator: "\n")
+    let paragraphs = text.split(separator: "\n\n")
     #expect(text.count(where: \.isNewline) <= height && lines.allSatisfy { $0.count <= 80 }, "\(text)")
     try #require(paragraphs.count > 3, "\(text)")
     #expect(paragraphs[0] == lines[0] && paragraphs[1].hasPrefix("\(state)  "), "\(text)")

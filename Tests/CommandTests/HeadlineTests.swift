@@ -32,7 +32,8 @@ struct HeadlineTests {
     func top(_ command: String) throws -> String {
       try output(command).split(separator: "\n").prefix(5).joined()
     }
-    let (report, row) = (try object("check --json"), try object("check --each --json"))
+    let report = try object("check --json")
+    let row = try object("check --each --json")
     let sentence = try #require(report["headline"] as? String)
     #expect(sentence.contains(subject))
     #expect(report["state"] as? String == state && row["state"] as? String == state)

@@ -24,7 +24,8 @@ struct InvocationTests {
   func piped(command: String) throws {
     let line =
       "cat \(command.hasPrefix("formats") ? Self.logs + "/n1.log" : Self.trace) | raft-trace \(command)"
-    let (implied, named) = (try Sandbox().run(line), try Sandbox().run(line + " -"))
+    let implied = try Sandbox().run(line)
+    let named = try Sandbox().run(line + " -")
     #expect(implied.status <= 1 && !implied.output.isEmpty, "\(implied)")
     #expect(implied.status == named.status && implied.output == named.output)
   }

@@ -87,7 +87,8 @@ struct LabTests {
       "commit-after-rejected-request", "term-never-adopted",
     ])
   func minimizeKeepsCause(_ name: String) throws {
-    let (sandbox, trace) = (try Sandbox(), "Tests/Fixtures/Verdict/LabRuns/\(name)/trace.ndjson")
+    let sandbox = try Sandbox()
+    let trace = "Tests/Fixtures/Verdict/LabRuns/\(name)/trace.ndjson"
     let causes = try ["check", "minimize -o small.ndjson"].map { command in
       let text = try sandbox.run("raft-trace \(command) \(trace)").output
       return try #require(text.firstMatch(of: /(?s)\nCause: (.+?)\nRule:/)).1

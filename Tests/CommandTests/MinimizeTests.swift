@@ -96,7 +96,8 @@ struct MinimizeTests {
     #expect(try sandbox.run("raft-trace minimize \(option) \(Self.logs) -o excerpts/").status == 0)
     let text = try sandbox.text(of: "excerpts/n1.log")
     let original = try PackageFile.text("\(Self.folder)/n1.log").split(separator: "\n")
-    var (next, kept) = (1, 0)
+    var next = 1
+    var kept = 0
     for line in text.split(separator: "\n") {
       let words = line.drop { $0 == " " }.split(separator: " ", maxSplits: 1)
       if words[0] == "…" {
@@ -104,7 +105,8 @@ struct MinimizeTests {
       } else {
         #expect(Int(words[0]) == next)
         #expect(words[1].dropFirst() == original[next - 1])
-        (next, kept) = (next + 1, kept + 1)
+        next = next + 1
+        kept = kept + 1
       }
     }
     #expect(next == original.count + 1)

@@ -3,7 +3,8 @@ import Testing
 
 @Suite("A report on a few lines tells at least what they do", .long, .serialized)
 struct PreciseErrorTests {
-  private static let (own, peer) = ("1a3c51e07b2d84f6", "2c25d9e0417b63fa")
+  private static let own = "1a3c51e07b2d84f6"
+  private static let peer = "2c25d9e0417b63fa"
   private static let leads = etcd(0, "info", "\(own) became leader at term 4", #""logger":"raft""#)
   private static let failedJoin = etcd(
     1, "fatal", "discovery failed", #""error":"cannot fetch cluster info from peer urls: no answer""#)
@@ -100,7 +101,8 @@ struct PreciseErrorTests {
         "[1] 2026/03/09 08:15:04.100000 [ERR] RAFT [Qw3rTy7u - _meta_] Critical write error: \(reason)\n"
       try expect(line + Self.disabled, says: cause, not: "stopped using its storage")
     }
-    let (error, closed) = (Self.probe("EOF"), Self.etcd(3, "info", "closed etcd server", #""name":"a""#))
+    let error = Self.probe("EOF")
+    let closed = Self.etcd(3, "info", "closed etcd server", #""name":"a""#)
     let signal = Self.etcd(2, "info", "received signal; shutting down", #""signal":"terminated""#)
     try expect(error + closed, says: "probably because it was shut down", not: "To fix it")
     try expect(error + signal + closed, says: "shut down on request", not: "probably shut down")

@@ -38,8 +38,10 @@ struct RealMinimizationTests {
     #expect(outcome.status == 0, "\(outcome.errors)")
     let report = try JSONValue(outcome.output)
     #expect(report["oneMinimal"] == .boolean(true), "\(outcome.output)")
-    let (before, after) = (report["before"], report["after"])
-    let (steps, events) = (Self.number(after?["steps"]), Self.number(after?["events"]))
+    let before = report["before"]
+    let after = report["after"]
+    let steps = Self.number(after?["steps"])
+    let events = Self.number(after?["events"])
     if let steps, let all = Self.number(before?["steps"]) {
       #expect(steps <= all)
     } else {

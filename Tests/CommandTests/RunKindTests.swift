@@ -64,12 +64,14 @@ struct RunKindTests {
   func otherCheckers() throws {
     // A and B campaign in term 1, and C votes for both.
     let steps = [("Init", "---"), ("Stand", "A--"), ("Stand", "AB-"), ("Vote", "ABA"), ("Revote", "ABB")]
-    var (console, states): (String, [String]) = ("FAILED: Model checker failed. Invariant:  OneVote\n", [])
+    var console: String = "FAILED: Model checker failed. Invariant:  OneVote\n"
+    var states: [String] = []
     for (action, votes) in steps {
       console += "------\n\(action)\n--\nstate: {}\n"
       var servers: [String] = []
       for (name, vote) in zip("ABC", votes) {
-        let (term, role) = (vote == "-" ? 0 : 1, vote == name ? "Candidate" : "Follower")
+        let term = vote == "-" ? 0 : 1
+        let role = vote == name ? "Candidate" : "Follower"
         let choice = vote == "-" ? "Nil" : "\(vote)#0"
         console += "\(name)#0: fields(term = \(term), role = \"\(role)\", votedFor = \"\(choice)\")\n"
         servers.append(#"["\#(name)#0",{"term":\#(term),"role":"\#(role)","votedFor":"\#(choice)"}]"#)

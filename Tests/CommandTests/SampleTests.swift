@@ -87,7 +87,8 @@ struct SampleTests {
     for command in commands {
       let file = try #require(command.split(separator: " ").last)
       #expect(try sandbox.run(String(command)).status == 1)
-      let (made, kept) = (try sandbox.text(of: String(file)), try PackageFile.text("samples/\(name)/\(file)"))
+      let made = try sandbox.text(of: String(file))
+      let kept = try PackageFile.text("samples/\(name)/\(file)")
       #expect(made == kept, "\(command)")
     }
     let isModelled = try Samples.traces(of: name).filter { file in

@@ -66,7 +66,8 @@ struct SpellingTests {
     func run(_ command: String) throws -> Sandbox.Outcome {
       try Sandbox().run("raft-trace " + command.replacing(" T", with: " " + Self.trace))
     }
-    let (old, new) = (try run(earlier), try run(present))
+    let old = try run(earlier)
+    let new = try run(present)
     #expect(old.status <= 1 && !old.output.isEmpty, "\(old)")
     #expect(old.status == new.status && old.output == new.output)
   }

@@ -75,7 +75,8 @@ struct StallTests {
 
   @Test("A follower whose commit index rises is still being served")
   func catchingUp() throws {
-    let (log, commit) = (20, 18)
+    let log = 20
+    let commit = 18
     let start = [
       Self.opening, Self.leader(log: log, commit: 1), Self.follower("c", log: log, commit: 1),
       Self.leader(log: log + 1, commit: log),
@@ -107,7 +108,8 @@ struct StallTests {
 
   @Test("A leader that does not commit, unless its followers have fallen silent")
   func commit() throws {
-    let (leader, follower) = (Self.leader(log: 2, commit: 1), Self.follower("b", log: 2, commit: 1))
+    let leader = Self.leader(log: 2, commit: 1)
+    let follower = Self.follower("b", log: 2, commit: 1)
     try expectStall(
       Self.copied + Self.rounds(12, leader, follower), "a is stuck at commit index 1", "> run.log:12",
       "matchIndex")

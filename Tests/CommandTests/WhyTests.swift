@@ -10,7 +10,8 @@ struct WhyTests {
   }
 
   @Test func theDerivationFollowsTheUnchangedScreen() throws {
-    let (screen, why) = (try Sandbox().run("\(Self.logs) *.gz"), try Sandbox().run("\(Self.logs) --why *.gz"))
+    let screen = try Sandbox().run("\(Self.logs) *.gz")
+    let why = try Sandbox().run("\(Self.logs) --why *.gz")
     #expect(why.status == screen.status && why.output.hasPrefix(screen.output))
     #expect(why.output.split(separator: "\n").allSatisfy { $0.count <= 80 })
     let text = words(String(why.output.dropFirst(screen.output.count)))

@@ -162,7 +162,8 @@ struct BoardTests {
   }
 
   private static func walk(_ model: some SteppableModel, seed: UInt64) throws -> [String] {
-    var (run, random) = (ModelRun(model), SeededRandom(seed: seed))
+    var run = ModelRun(model)
+    var random = SeededRandom(seed: seed)
     for _ in 0..<30 {
       let enabled = model.actions(in: run.lastState).filter {
         model.obstacle(to: $0, in: run.lastState) == nil

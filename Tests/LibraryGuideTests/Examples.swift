@@ -53,7 +53,8 @@ struct Cluster {
 
   /// Runs an election in which the candidate reaches one other server.
   mutating func elect(_ candidate: Int, voter: Int) {
-    let (name, term) = (servers[candidate].name, servers[candidate].term + 1)
+    let name = servers[candidate].name
+    let term = servers[candidate].term + 1
     servers[candidate] = Server(name: name, term: term, votedFor: name, role: .candidate)
     recorder.record(.campaignStarted, at: servers[candidate])
 

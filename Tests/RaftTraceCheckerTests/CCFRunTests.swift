@@ -146,7 +146,8 @@ struct CCFRunTests {
   private func elected(by answer: String) -> [Line] {
     (Self.founding + Self.election).flatMap { line in
       guard line.function == "recv_request_vote_response" else { return [line] }
-      var (changed, refusal) = (line, line)
+      var changed = line
+      var refusal = line
       changed.more = answer + Line.from("2")
       refusal.more = Line.vote(false, term: 3) + Line.from("0")
       return [changed, refusal]

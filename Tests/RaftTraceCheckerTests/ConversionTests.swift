@@ -30,7 +30,8 @@ struct ConversionTests {
 
   /// Cuts, removes and moves lines, as a crash or a careless paste does.
   private func damaged(_ files: TextFiles, seed: UInt64) -> TextFiles {
-    var (files, random) = (files, SeededRandom(seed: seed))
+    var files = files
+    var random = SeededRandom(seed: seed)
     for _ in 0..<Int.random(in: 1...4, using: &random) {
       let file = Int.random(in: files.files.indices, using: &random)
       var lines = files.files[file].text.split(separator: "\n")

@@ -12,7 +12,8 @@ struct InputFormTests {
     var expected = try #require(Self.clean[number])
     var outcome = try WrappedSample(sample, in: forms).check()
     if !forms.allSatisfy(\.citesLines) {
-      (expected, outcome) = (expected.withoutWitnesses, outcome.withoutWitnesses)
+      expected = expected.withoutWitnesses
+      outcome = outcome.withoutWitnesses
     }
     // Only hashicorp's own timestamps show that a member survived the wipe. One frame cuts them off, and around the
     // others the collector's times count, which these forms invent.
@@ -29,7 +30,8 @@ struct InputFormTests {
 
   @Test(arguments: InputSample.all.indices)
   func `A clean sample has its known verdict`(number: Int) throws {
-    let (sample, outcome) = (InputSample.all[number], try #require(Self.clean[number]))
+    let sample = InputSample.all[number]
+    let outcome = try #require(Self.clean[number])
     #expect(outcome.verdict == (sample.violates ? .violates : .conforms))
     #expect(outcome.readErrors.isEmpty)
     #expect(sample.violates ? outcome.violations.allSatisfy { $0.count > 1 } : outcome.warnings.isEmpty)

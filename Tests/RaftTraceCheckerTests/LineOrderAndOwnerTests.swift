@@ -145,7 +145,8 @@ struct LineOrderAndOwnerTests {
   }
 
   @Test func `A term that falls between pieces which only timestamps order is no proof`() throws {
-    let (earlier, later) = (log(2...7, hour: 10), log(3...9, hour: 12))
+    let earlier = log(2...7, hour: 10)
+    let later = log(3...9, hour: 12)
     #expect(try check(["n1.log": earlier + later]).verdict == .violates)
     let result = try check(["n1.log": later + earlier])
     #expect(result.verdict == .conforms && result.report.serversInParts.count == 1)

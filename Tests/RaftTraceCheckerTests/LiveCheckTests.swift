@@ -270,7 +270,8 @@ struct LiveCheckTests {
     let lines = try PackageFile.text("samples/etcd-two-leaders/n3.log").split(separator: "\n").map {
       $0 + "\n"
     }
-    let (first, second) = (lines[..<102].joined(), lines[102...].joined())
+    let first = lines[..<102].joined()
+    let second = lines[102...].joined()
     let files = [
       "n1.log": try PackageFile.text("samples/etcd-two-leaders/n1.log"),
       "n2.log": try PackageFile.text("samples/etcd-two-leaders/n2.log"),

@@ -47,7 +47,9 @@ struct LongRecoveryTests {
   func warnings() {
     let symbols = TraceSymbols()
     symbols.noteServerLogs()
-    let (server, peer, file) = (symbols.server("a"), symbols.server("b"), symbols.file("a.log"))
+    let server = symbols.server("a")
+    let peer = symbols.server("b")
+    let file = symbols.file("a.log")
     let all = (1...2 * LifetimeStage<DirectSource>.heldMaximum).map { i in
       let report = TroubleReport(
         i % 2 == 0 ? .slowApply : .peerUnreachable, peer: i % 3 == 0 ? .unknown : .known(peer),

@@ -35,7 +35,8 @@ struct ScyllaDBLogTests {
 
   @Test("Trace lines that may belong to any group are not compared")
   func untaggedGroups() throws {
-    let (higher, lower) = (Self.append(term: 9), Self.append(term: 3))
+    let higher = Self.append(term: 9)
+    let lower = Self.append(term: 3)
     #expect(try check(Self.start("2026.2") + [higher, lower]).verdict == .violates)
     #expect(try check(Self.start("2026.2") + [higher, Self.tablet, lower]).violations.isEmpty)
     #expect(try check(["raft_group0 - gaining leadership", higher, lower]).violations.isEmpty)

@@ -9,7 +9,10 @@ import TraceFormat
     private var rest: ArraySlice<UInt8>
     private let length: Int
 
-    init(_ bytes: [UInt8], length: Int) { (rest, self.length) = (bytes[...], length) }
+    init(_ bytes: [UInt8], length: Int) {
+      rest = bytes[...]
+      self.length = length
+    }
 
     func read(into output: UnsafeMutableRawBufferPointer) -> Int {
       let piece = rest.prefix(min(length, output.count))

@@ -14,7 +14,8 @@ struct ThreadedCheckTests {
 
   private func trace(of model: RaftModel, steps: Int) -> [UInt8] {
     var options = SimulationOptions()
-    (options.stepMaximum, options.stopsAtViolation) = (steps, false)
+    options.stepMaximum = steps
+    options.stopsAtViolation = false
     var simulator = Simulator(model, options)
     let symbols = TraceSymbols()
     var trace = BehaviorTrace(of: model, symbols: symbols)
@@ -29,7 +30,8 @@ struct ThreadedCheckTests {
     "Long runs of faulty rules", .long, arguments: ["vote-twice", "commit-no-quorum", "vote-for-old-term"])
   func longRun(mutation: String) throws {
     let bytes = trace(of: try #require(MutationCatalogue.named(mutation)).model, steps: 5000)
-    let (one, several) = (try check(bytes, usesThreads: false), try check(bytes, usesThreads: true))
+    let one = try check(bytes, usesThreads: false)
+    let several = try check(bytes, usesThreads: true)
     #expect(one.report.events > 5000)
     #expect(one.verdict == .violates)
     #expect("\(several.report.properties)" == "\(one.report.properties)")
@@ -51,7 +53,8 @@ struct ThreadedCheckTests {
       let symbols = TraceSymbols()
       let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
       var input = try TraceInput(sources: [source], options: ReadingOptions(), symbols: symbols)
-      var (first, second): ([[Int]], [[Int]]) = ([], [])
+      var first: [[Int]] = []
+      var second: [[Int]] = []
       func note(_ events: [TraceEvent]) -> [Int] {
         [Int(events.last?.position.line ?? 0), symbols.servers.count]
       }

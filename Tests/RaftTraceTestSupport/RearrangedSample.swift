@@ -104,13 +104,15 @@ public struct RearrangedSample: CustomStringConvertible {
       wrapper == .csv
       ? .downloads
       : random.element(of: isExport ? [.joinedNewestFirst, .joinedAtRandom, .downloads] : Layout.allCases)
-    let (count, overlap) = (random.element(of: [1, 2, 2, 3, 5]), random.element(of: [0, 0, 1, 3, 20]))
+    let count = random.element(of: [1, 2, 2, 3, 5])
+    let overlap = random.element(of: [0, 0, 1, 3, 20])
     description =
       "\(run) as \(wrapper), \(spelling), reversed: \(reversal), \(count) pieces \(layout), overlap \(overlap), twin: \(hasTwin)"
     var logs = try Self.logs(in: run.folders, namespace: "prod")
     if random.isOnce(in: 4) {
       let dropped = logs.remove(at: random.element(of: Array(logs.indices)))
-      (hasAllLogs, description) = (false, description + ", without \(dropped[0].server)")
+      hasAllLogs = false
+      description = description + ", without \(dropped[0].server)"
     }
     if hasTwin { logs += try Self.logs(in: [run.twin], namespace: "staging") }
     if isExport {
@@ -161,7 +163,10 @@ public struct RearrangedSample: CustomStringConvertible {
 
   private func wrapped(_ line: Line) -> String {
     let fields = WallTime(nanoseconds: line.time).iso8601.split { !$0.isNumber }.map(String.init)
-    let (year, month, day, clock) = (fields[0], fields[1], fields[2], fields[3...5].joined(separator: ":"))
+    let year = fields[0]
+    let month = fields[1]
+    let day = fields[2]
+    let clock = fields[3...5].joined(separator: ":")
     let fraction = ((fields.count > 6 ? fields[6] : "") + "000000000").prefix(9)
     let monthName = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")[
       (Int(month) ?? 1) - 1]

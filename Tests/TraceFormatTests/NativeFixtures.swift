@@ -27,7 +27,9 @@ struct NativeReading {
         errors.append(error)
       }
     }
-    (dialect, tally, producer) = (reader.dialect, reader.tally, reader.producer)
+    dialect = reader.dialect
+    tally = reader.tally
+    producer = reader.producer
   }
 
   init(_ text: String, symbols: TraceSymbols = TraceSymbols()) {

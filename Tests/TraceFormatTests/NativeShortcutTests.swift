@@ -40,7 +40,8 @@ struct NativeShortcutTests {
   func errors(good: String, bad: String) {
     let first = line("n1", "after", term: 1, voters: #""n1""#)
     let second = first.replacing(good, with: bad)
-    let (whole, alone) = (NativeReading(first + "\n" + second), NativeReading("\n" + second))
+    let whole = NativeReading(first + "\n" + second)
+    let alone = NativeReading("\n" + second)
     #expect(whole.errors.count == 1 && whole.events.count == 1)
     #expect(whole.errors == alone.errors)
   }

@@ -15,9 +15,11 @@ struct SecretShapeTests {
       let characters = Array(alphabet)
       return String((0..<count).map { _ in characters[Int(random.next() % UInt64(characters.count))] })
     }
-    let (small, digits) = ("abcdefghijklmnopqrstuvwxyz", "0123456789")
+    let small = "abcdefghijklmnopqrstuvwxyz"
+    let digits = "0123456789"
     return template.replacing(/‹([^›]*)›/) { match -> String in
-      let (kind, count) = (match.1.first, Int(match.1.dropFirst()) ?? 0)
+      let kind = match.1.first
+      let count = Int(match.1.dropFirst()) ?? 0
       switch kind {
       case "a": return text(small + small.uppercased() + digits, count)
       case "l": return text(small + digits, count)

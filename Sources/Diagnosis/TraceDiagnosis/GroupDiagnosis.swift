@@ -25,7 +25,9 @@ package struct GroupDiagnosis {
     // The list is long after an election storm, and marking would copy it if it were shared.
     analysis.history.leaderships = []
     seen.markGuesses()
-    (ledger, files, analysis.history) = (Ledger(seen), errors, seen.history)
+    ledger = Ledger(seen)
+    files = errors
+    analysis.history = seen.history
     ledger.timelines = Timelines(ledger, seen, analysis, detail: isDrawn ? .max : Thresholds.detail)
     history = ClusterHistory(ledger, seen)
     analysis.history = history

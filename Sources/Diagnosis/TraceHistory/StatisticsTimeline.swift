@@ -54,7 +54,8 @@ extension StatisticsTimeline {
   package static let empty = StatisticsTimeline(lanes: [], gaps: [], shifts: [], hasTimes: false)
 
   package init(_ analysis: HistoryAnalysis) {
-    let (group, clock) = (analysis.evidence.group, analysis.evidence.clock)
+    let group = analysis.evidence.group
+    let clock = analysis.evidence.clock
     lanes = group.servers.map { record in
       Lane(
         server: record.server, spans: analysis.spans(of: record.server),

@@ -74,7 +74,10 @@ public struct Period: Hashable, Sendable {
   public var since: WallTime?
   public var until: WallTime?
 
-  package init(since: WallTime? = nil, until: WallTime? = nil) { (self.since, self.until) = (since, until) }
+  package init(since: WallTime? = nil, until: WallTime? = nil) {
+    self.since = since
+    self.until = until
+  }
 
   /// Whether both ends are open.
   public var isUnbounded: Bool { since == nil && until == nil }

@@ -14,7 +14,8 @@ extension LineNumbers {
     group.timelines.relocate(turned)
     for i in group.timeline.lanes.indices { turn(&group.timeline.lanes[i]) }
     for (i, gap) in group.timeline.gaps.enumerated() {
-      (group.timeline.gaps[i].from, group.timeline.gaps[i].to) = (turned(gap.from), turned(gap.to))
+      group.timeline.gaps[i].from = turned(gap.from)
+      group.timeline.gaps[i].to = turned(gap.to)
     }
     return group
   }

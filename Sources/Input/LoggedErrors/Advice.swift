@@ -30,7 +30,8 @@ package struct Advice: Sendable {
     package var needsBackup: Bool { isDestructive || conditions.contains(.dataIsSaved) }
 
     package init(text: String, isDestructive: Bool = false) {
-      (self.text, self.isDestructive) = (text, isDestructive)
+      self.text = text
+      self.isDestructive = isDestructive
     }
   }
 

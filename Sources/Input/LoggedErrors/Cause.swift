@@ -141,7 +141,8 @@ package final class Cause: Sendable {
     guard let effect: Effect = try fields["effect"]?.choice() ?? base?.effect else {
       throw node.error(found: "no effect for \(name)", expected: "an effect, or the name of a built-in cause")
     }
-    (self.name, self.effect) = (name, effect)
+    self.name = name
+    self.effect = effect
     summary = try fields["summary"]?.text() ?? base?.summary ?? ""
     says = try fields["says"]?.sentence() ?? base?.says ?? ""
     role = try fields["role"]?.choice() ?? (fields["effect"] == nil ? base?.role : nil) ?? effect.usualRole
@@ -180,11 +181,22 @@ package final class Cause: Sendable {
   }
 
   private init(_ row: Cause, _ variant: CauseVariant, values: [String: String]) {
-    (name, effect, role, measure, warnings) = (row.name, row.effect, row.role, row.measure, row.warnings)
-    (words, mirroredWords, exceptions, endings) = (row.words, row.mirroredWords, row.exceptions, row.endings)
-    (needsWarning, isPermanent, variants) = (row.needsWarning, row.isPermanent, [])
-    (summary, says) = (variant.summary ?? row.summary, variant.says ?? row.says)
-    (advice, hasOwnAdvice) = (variant.advice ?? row.advice, variant.advice != nil || row.hasOwnAdvice)
+    name = row.name
+    effect = row.effect
+    role = row.role
+    measure = row.measure
+    warnings = row.warnings
+    words = row.words
+    mirroredWords = row.mirroredWords
+    exceptions = row.exceptions
+    endings = row.endings
+    needsWarning = row.needsWarning
+    isPermanent = row.isPermanent
+    variants = []
+    summary = variant.summary ?? row.summary
+    says = variant.says ?? row.says
+    advice = variant.advice ?? row.advice
+    hasOwnAdvice = variant.advice != nil || row.hasOwnAdvice
     fatalWords = row.fatalWords
     isNarrowed = variant.summary != nil
     variantName = variant.name
@@ -259,7 +271,8 @@ package final class Cause: Sendable {
   package static func fill(_ template: String, subject: String, reporter: String, address: String?) -> String
   {
     let values = [subject, reporter, address.map { " at \($0)" } ?? ""]
-    var (result, rest) = ("", template.utf8[...])
+    var result = ""
+    var rest = template.utf8[...]
     while let brace = rest.firstIndex(of: UInt8(ascii: "{")) {
       result += Substring(rest[..<brace])
       let number = placeholders.firstIndex { rest[brace...].starts(with: $0.utf8) }

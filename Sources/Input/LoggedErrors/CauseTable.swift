@@ -49,7 +49,8 @@ package final class CauseTable: Sendable {
   ///
   /// A row with the name of one in `base` adds its words to that one and replaces its texts. Other rows come first.
   package init(rows: MappingNode, extending base: CauseTable?) throws(MappingError) {
-    var (added, inherited): ([Cause], [Cause]) = ([], base?.causes ?? [])
+    var added: [Cause] = []
+    var inherited: [Cause] = base?.causes ?? []
     var names: Set<String> = []
     for node in try rows.list() {
       let cause = try Cause(node, extending: base)

@@ -8,7 +8,10 @@ package struct ErrorGroup: Sendable {
     /// The line's time or else that of an earlier line; nil if there is none.
     package var time: WallTime?
 
-    package init(position: SourcePosition, time: WallTime?) { (self.position, self.time) = (position, time) }
+    package init(position: SourcePosition, time: WallTime?) {
+      self.position = position
+      self.time = time
+    }
   }
 
   /// Lines without a long pause between them.
@@ -30,7 +33,8 @@ package struct ErrorGroup: Sendable {
 
     fileprivate mutating func extend(by later: Burst) {
       longestPause = max(longestPause, later.longestPause, pause(before: later))
-      (last, count) = (later.last, count + later.count)
+      last = later.last
+      count = count + later.count
       if let duration = later.longest { longest = max(longest ?? .zero, duration) }
     }
 
@@ -73,8 +77,12 @@ package struct ErrorGroup: Sendable {
     level: LogLevel, match: CauseTable.Match?, server: ServerID?, text: String, names: [String],
     address: String?, line: Line, duration: Duration?
   ) {
-    (self.level, self.match, self.server, self.text) = (level, match, server, text)
-    (self.names, self.address) = (names, address)
+    self.level = level
+    self.match = match
+    self.server = server
+    self.text = text
+    self.names = names
+    self.address = address
     bursts = [Burst(first: line, last: line, longest: duration)]
   }
 

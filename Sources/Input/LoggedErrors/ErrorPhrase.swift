@@ -40,7 +40,8 @@ struct ErrorPhrase: Sendable {
 
   /// The offsets from the first part to the last one in a lowercase text; nil if it does not have them in order.
   func range(in text: [UInt8]) -> Range<Int>? {
-    var (start, end): (Int?, Int) = (nil, 0)
+    var start: Int? = nil
+    var end = 0
     for (i, part) in parts.enumerated() {
       var found = text.span.offset(ofPhrase: part, from: end)
       while let offset = found,
@@ -50,7 +51,8 @@ struct ErrorPhrase: Sendable {
         found = text.span.offset(ofPhrase: part, from: offset + 1)
       }
       guard let found else { return nil }
-      (start, end) = (start ?? found, found + part.count)
+      start = start ?? found
+      end = found + part.count
     }
     return start.map { $0..<end }
   }

@@ -20,7 +20,8 @@ package struct ErrorRates: Sendable {
     }
 
     fileprivate mutating func add(_ other: Counts) {
-      (warnings, errors) = (warnings + other.warnings, errors + other.errors)
+      warnings = warnings + other.warnings
+      errors = errors + other.errors
       slowDisk.add(other.slowDisk)
       slowRequests.add(other.slowRequests)
     }

@@ -41,7 +41,8 @@ struct FieldPattern: Sendable {
   private static func match(_ part: [Element], _ error: [UInt8], at start: Int, _ known: [String: String])
     -> (Int, [String: String])?
   {
-    var (position, values) = (start, known)
+    var position = start
+    var values = known
     for element in part {
       switch element {
       case .text(let text):
@@ -55,7 +56,8 @@ struct FieldPattern: Sendable {
         }
         let value = String(decoding: word[...last], as: UTF8.self)
         guard values[name, default: value] == value else { return nil }
-        (values[name], position) = (value, last + 1)
+        values[name] = value
+        position = last + 1
       }
     }
     return (position, values)

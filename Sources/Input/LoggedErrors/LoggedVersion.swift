@@ -13,6 +13,7 @@ package struct LoggedVersion: Sendable {
       $0.dropFirst($0.first == "v" ? 1 : 0).split(separator: ".").map { Int($0) }
     }
     guard let found = candidates.first(where: { $0.count == 3 && !$0.contains(nil) }) else { return nil }
-    (numbers, self.line) = (found.compactMap { $0 }, line)
+    numbers = found.compactMap { $0 }
+    self.line = line
   }
 }

@@ -39,7 +39,10 @@ package struct ProcessExit: Hashable, Sendable {
   package var isGivenUp = false
 
   package init(_ manner: Manner, text: String, at position: SourcePosition, latestTime: WallTime) {
-    (self.manner, self.text, self.position, self.latestTime) = (manner, text, position, latestTime)
+    self.manner = manner
+    self.text = text
+    self.position = position
+    self.latestTime = latestTime
   }
 
   /// Whether something outside the process ended it, so that its own last errors did not.
@@ -47,9 +50,9 @@ package struct ProcessExit: Hashable, Sendable {
 
   package func relocated(_ move: (SourcePosition) -> SourcePosition) -> ProcessExit {
     var moved = self
-    (moved.position, moved.firstLine, moved.restart) = (
-      move(position), firstLine.map(move), restart.map(move)
-    )
+    moved.position = move(position)
+    moved.firstLine = firstLine.map(move)
+    moved.restart = restart.map(move)
     return moved
   }
 }

@@ -53,10 +53,15 @@ public struct TextLogReader: TraceReader {
     _ lines: LineReader, mapping: LogMapping, symbols: TraceSymbols, names: ServerAliases?,
     recordsEvents: Bool
   ) {
-    (self.lines, self.mapping, self.symbols) = (lines, mapping, symbols)
+    self.lines = lines
+    self.mapping = mapping
+    self.symbols = symbols
     allNames = names ?? ServerAliases(symbols: symbols)
     interpreter = LineInterpreter(of: lines, mapping, symbols, allNames)
-    if recordsEvents { (interpreter.record, interpreter.builder.filledEvents) = (LineRecord(), []) }
+    if recordsEvents {
+      interpreter.record = LineRecord()
+      interpreter.builder.filledEvents = []
+    }
   }
 
   /// Starts the part of `prepare` that other threads can do.
@@ -87,7 +92,8 @@ public struct TextLogReader: TraceReader {
   package func continued() -> TextLogReader? {
     guard let seam = seams?.seam, let next = seams?.next else { return nil }
     var reader = self
-    (reader.lines, reader.interpreter.fileName) = (next, next.name)
+    reader.lines = next
+    reader.interpreter.fileName = next.name
     reader.interpreter.writers.beginFile()
     reader.interpreter.count.continueLog(in: next, isPartial: dialect.coverage == .partial)
     reader.seams?.advance()
@@ -211,7 +217,8 @@ public struct TextLogReader: TraceReader {
   private mutating func read(
     _ bytes: Span<UInt8>, _ line: LineReader.Line, into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    let (origin, number) = (lines.origin, interpreter.count.offset + line.number)
+    let origin = lines.origin
+    let number = interpreter.count.offset + line.number
     if let novelty = seams?.consider(bytes, origin), novelty != .new {
       return interpreter.count.skipOverlap(bytes, line, novelty, &interpreter.matcher)
     }

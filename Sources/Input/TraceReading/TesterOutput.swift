@@ -174,7 +174,9 @@ package struct TesterOutput: Hashable, Sendable {
   }
 
   private mutating func begin(_ name: Substring, _ stage: Stage) {
-    (currentName, currentGroup, self.stage) = (String(name), String(name), stage)
+    currentName = String(name)
+    currentGroup = String(name)
+    self.stage = stage
     isActive = true
     note = nil
     earlierNote = nil
@@ -183,9 +185,15 @@ package struct TesterOutput: Hashable, Sendable {
   private mutating func considerOutcome(_ text: Substring, isIndented: Bool, line: Int) -> Bool {
     if text.contains("... Passed --") {
       isLabOutput = true
-      if stage == .running { (passedCount, stage) = (passedCount + 1, .passed) }
+      if stage == .running {
+        passedCount = passedCount + 1
+        stage = .passed
+      }
     } else if text.hasPrefix("--- PASS: ") {
-      if stage == .announced { (passedCount, stage) = (passedCount + 1, .idle) }
+      if stage == .announced {
+        passedCount = passedCount + 1
+        stage = .idle
+      }
     } else if let verdict = text.after("--- FAIL: ") {
       conclude(String(verdict.prefix { $0 != " " }), line: line)
     } else if let message = text.after("Fatal: ")
@@ -220,7 +228,10 @@ package struct TesterOutput: Hashable, Sendable {
   private mutating func take(_ message: Substring, line: Int) {
     let found = failure(message, line: line)
     if stage == .concluded(lacksMessage: true) {
-      changeLatest { ($0.line, $0.message) = (line, found.message) }
+      changeLatest {
+        $0.line = line
+        $0.message = found.message
+      }
       stage = .concluded(lacksMessage: false)
     } else if note?.message != "WARNING: DATA RACE" {
       earlierNote = note
@@ -244,7 +255,8 @@ package struct TesterOutput: Hashable, Sendable {
     let lacksMessage = stage != .failed && note == nil
     if stage != .failed { record(note ?? failure(nil, line: line)) }
     changeLatest { $0.test = test }
-    (stage, note) = (.concluded(lacksMessage: lacksMessage), nil)
+    stage = .concluded(lacksMessage: lacksMessage)
+    note = nil
   }
 
   private mutating func record(_ failure: Failure) {

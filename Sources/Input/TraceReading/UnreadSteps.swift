@@ -7,6 +7,9 @@ package struct UnreadSteps: Hashable, Sendable {
 
   package mutating func note(line: Int, isAboutVote: Bool) {
     count += 1
-    if example == nil || exampleIsVote && !isAboutVote { (example, exampleIsVote) = (line, isAboutVote) }
+    if example == nil || exampleIsVote && !isAboutVote {
+      example = line
+      exampleIsVote = isAboutVote
+    }
   }
 }

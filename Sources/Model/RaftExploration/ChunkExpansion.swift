@@ -68,7 +68,8 @@ struct ChunkExpansion {
   private static func conditions<System: TransitionSystem>(
     among conditions: UInt64, metBy state: System.State, in system: System
   ) -> UInt64 {
-    var (rest, met) = (conditions, UInt64(0))
+    var rest = conditions
+    var met = UInt64(0)
     while rest != 0 {
       let condition = rest.trailingZeroBitCount
       if system.meets(condition, state) { met |= 1 << UInt64(condition) }

@@ -141,7 +141,9 @@ private struct ExplorationRun<System: TransitionSystem> {
 
   /// Expands chunks, in parallel if there are several workers.
   private func expand(_ chunks: [Range<Int>], of frontier: Frontier) -> [ChunkExpansion] {
-    let (system, unbroken, conditions) = (system, unbroken, conditionsToMeet)
+    let system = system
+    let unbroken = unbroken
+    let conditions = conditionsToMeet
     let expansion: @Sendable (Int) -> ChunkExpansion = {
       ChunkExpansion(of: chunks[$0], frontier, in: system, unbroken: unbroken, conditionsToMeet: conditions)
     }
@@ -199,7 +201,8 @@ private struct ExplorationRun<System: TransitionSystem> {
     var state = canonical(system.initialState)
     var fingerprints: [UInt64] = []
     for ordinal in ordinals {
-      var (number, found): (UInt16, System.State?) = (0, nil)
+      var number: UInt16 = 0
+      var found: System.State? = nil
       system.forEachSuccessor(of: state) { _, next in
         if number == ordinal { found = next }
         number += 1

@@ -5,7 +5,8 @@ import TraceCore
 extension StepStory {
   /// The state after a step; nil if it adds nothing to what earlier events have shown.
   func volatileState(in step: Step) -> VolatileState? {
-    let (before, after) = (step.before[server], step.after[server])
+    let before = step.before[server]
+    let after = step.after[server]
     let isNewRole = before.role != after.role || before.currentTerm != after.currentTerm
     switch after.role {
     case .leader: return leaderState(before, after, isNewRole: isNewRole)

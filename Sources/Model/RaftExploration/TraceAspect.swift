@@ -75,7 +75,10 @@ extension Set<TraceAspect> {
     if !contains(.votes) { observation.votedFor = .unknown }
     if !contains(.roles) { observation.role = .unknown }
     if !contains(.leaders) { observation.leader = .unknown }
-    if !contains(.logs) { (observation.lastLogIndex, observation.lastLogTerm) = (.unknown, .unknown) }
+    if !contains(.logs) {
+      observation.lastLogIndex = .unknown
+      observation.lastLogTerm = .unknown
+    }
     if !contains(.commits) { observation.commitIndex = .unknown }
     if !contains(.applied) { observation.lastApplied = .unknown }
     if !contains(.durability) { observation.durableIndex = .unknown }

@@ -48,7 +48,8 @@ final class VisitedStates {
   private static func key(_ fingerprint: UInt64) -> UInt64 { fingerprint == 0 ? 1 : fingerprint }
 
   private func grow() {
-    let (old, oldMask) = (slots, mask)
+    let old = slots
+    let oldMask = mask
     mask = oldMask * 2 + 1
     slots = .allocate(capacity: mask + 1)
     slots.initialize(repeating: 0, count: mask + 1)

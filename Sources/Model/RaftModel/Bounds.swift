@@ -62,7 +62,8 @@ public struct Bounds: Hashable, Sendable {
     guard state.messageCount <= messageMaximum, Int(state.history.restartCount) <= restartMaximum,
       Int(state.history.readCount) <= readMaximum
     else { return false }
-    let (term, index) = (Term(UInt64(termMaximum)), LogIndex(UInt64(logLengthMaximum)))
+    let term = Term(UInt64(termMaximum))
+    let index = LogIndex(UInt64(logLengthMaximum))
     for i in state.allServers where state[i].currentTerm > term || state[i].log.lastIndex > index {
       return false
     }

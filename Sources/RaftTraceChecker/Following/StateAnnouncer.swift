@@ -42,7 +42,9 @@ struct StateAnnouncer {
       var phase = phase
       // Later lines may date a change back, and the reported times must not follow them.
       phase.during.begin = min(max(phase.during.begin, shownTime), phase.during.end)
-      (announced, reportedUntil, shownTime) = (Outline(phase), phase.during.end, phase.during.begin)
+      announced = Outline(phase)
+      reportedUntil = phase.during.end
+      shownTime = phase.during.begin
       return .state(phase)
     }
   }

@@ -206,8 +206,12 @@ extension Recovered {
     var state = self
     switch statement {
     case .inTerm(let term): state.term = .known(term)
-    case .votedForNobody(let term): (state.term, state.votedFor) = (.known(term), .known(nil))
-    case .voted(let candidate, let term): (state.term, state.votedFor) = (.known(term), .known(candidate))
+    case .votedForNobody(let term):
+      state.term = .known(term)
+      state.votedFor = .known(nil)
+    case .voted(let candidate, let term):
+      state.term = .known(term)
+      state.votedFor = .known(candidate)
     case .votedForIs(let candidate, _): state.votedFor = .known(candidate)
     case .logEnd(let log) where log.index == lastLog.index: state.lastLog = log
     case .committed(let index, _), .commitIs(let index): if commitIndex != .known(index) { return nil }

@@ -45,7 +45,7 @@ package struct StepInputs {
   /// The place of a message of a later term that arrived between a request and the step that replies to it.
   package var interruption: Int? {
     guard let request = answeredRequest, let term = events[request].message?.term.value else { return nil }
-    return (request..<last).first { events[$0].receivedMessage?.term.value ?? term > term }
+    return (request..<last).first { (events[$0].receivedMessage?.term.value).isKnownAbove(term) }
   }
 
   /// The place of the client's call that the step answers.

@@ -77,7 +77,8 @@ struct YAMLParser {
   }
 
   private mutating func pairs(depth: Int) throws(MappingError) -> [MappingNode.Pair] {
-    var (pairs, keys): ([MappingNode.Pair], [String: MappingNode]) = ([], [:])
+    var pairs: [MappingNode.Pair] = []
+    var keys: [String: MappingNode] = [:]
     while case let event = try next(), event.type != YAML_MAPPING_END_EVENT {
       let key = try node(event, depth: depth + 1)
       if case .text(let name) = key.value, let first = keys.updateValue(key, forKey: name) {
@@ -102,7 +103,8 @@ struct YAMLParser {
     switch raw.type {
     case YAML_SCALAR_EVENT:
       let bytes = UnsafeBufferPointer(start: raw.data.scalar.value, count: raw.data.scalar.length)
-      (event.text, event.anchor) = (String(decoding: bytes, as: UTF8.self), name(raw.data.scalar.anchor))
+      event.text = String(decoding: bytes, as: UTF8.self)
+      event.anchor = name(raw.data.scalar.anchor)
     case YAML_ALIAS_EVENT: event.text = name(raw.data.alias.anchor) ?? ""
     case YAML_SEQUENCE_START_EVENT: event.anchor = name(raw.data.sequence_start.anchor)
     case YAML_MAPPING_START_EVENT: event.anchor = name(raw.data.mapping_start.anchor)

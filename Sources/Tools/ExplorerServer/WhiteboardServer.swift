@@ -22,7 +22,8 @@ package final class WhiteboardServer: Sendable {
   /// - Parameter port: 0 selects a free port.
   package init(port: UInt16, opening: Opening) throws(WhiteboardError) {
     let (socket, bound) = try WhiteboardServer.listen(on: port)
-    let (router, ended) = (Router(port: bound, opening: opening), DispatchGroup())
+    let router = Router(port: bound, opening: opening)
+    let ended = DispatchGroup()
     self.router = router
     self.ended = ended
     ended.enter()

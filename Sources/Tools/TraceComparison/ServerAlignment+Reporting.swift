@@ -45,7 +45,8 @@ extension ServerAlignment {
     func servers(_ side: ComparedSide, _ server: Observed<ServerID?>) -> Observed<UInt64> {
       server.map { agreement.translations[side].translated($0.word, bit) }
     }
-    let (a, b) = (states.a, states.b)
+    let a = states.a
+    let b = states.b
     return ComparedColumn.allCases.filter { column in
       switch column {
       case .role: differ(a.role, b.role)
@@ -68,7 +69,8 @@ extension ServerAlignment {
   }
 
   mutating func reportStretches(from start: Int) {
-    let (a, b) = (events.a, events.b)
+    let a = events.a
+    let b = events.b
     let agreement = agreement
     // The bounded search is asymmetric, so order the sides by their content and not by which one is A.
     let isMirrored = isAfter(start)

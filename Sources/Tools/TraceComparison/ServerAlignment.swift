@@ -35,7 +35,8 @@ struct ServerAlignment {
   mutating func align(number: Int) {
     choose(number)
     result.eventCount = events.map(\.count)
-    let (a, b) = (events.a, events.b)
+    let a = events.a
+    let b = events.b
     var start = 0
     while start < min(a.count, b.count), agreement.agrees(a[start], b[start]) { start += 1 }
     result.equalCount = start

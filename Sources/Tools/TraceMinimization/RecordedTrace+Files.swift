@@ -9,7 +9,8 @@ extension RecordedTrace {
   /// - Returns: the whole trace, and, if a source stopped being complete, the trace up to there.
   public static func read(_ input: inout TraceInput) -> (whole: RecordedTrace, completePrefix: RecordedTrace?)
   {
-    var (whole, prefix) = (RecordedTrace(), RecordedTrace?.none)
+    var whole = RecordedTrace()
+    var prefix = RecordedTrace?.none
     // The sources that have events, numbered in the order of their first appearance.
     var numbers: [Int: Int] = [:]
     input.forEachBatch { events, batch in

@@ -17,7 +17,7 @@ public enum ViolationTarget: Hashable, Sendable {
       let harm = report.violations.first {
         $0.firstUnexplained == first.position && $0.group == first.group
       }
-      if let harm, first.trigger == nil, report.conformance?.checkedMessages ?? 0 == 0 {
+      if let harm, first.trigger == nil, (report.conformance?.checkedMessages).mayEqual(0) {
         targets.append(.property(harm.kind.releasedAs, harm.clash.kind))
       } else if let nearest = first.nearMisses.first {
         targets.append(.step(nearest.requirement))
@@ -59,7 +59,8 @@ public enum ViolationTarget: Hashable, Sendable {
   func positions(
     in report: CheckReport, like shape: RefutationShape? = nil, comparesMessages: Bool = true
   ) -> [[SourcePosition]] {
-    var (violations, refutations) = (violations(in: report), refutations(in: report))
+    var violations = violations(in: report)
+    var refutations = refutations(in: report)
     if let shape {
       func isAlike(_ refutation: Refutation) -> Bool {
         RefutationShape(refutation, comparesMessages: comparesMessages) == shape

@@ -124,7 +124,7 @@ struct CommandParts {
 
   /// False if the word belongs to a value, as `x` does in `{command: set x=1}`.
   private mutating func addKey(_ word: String, mark: UInt8) -> Bool {
-    guard let level = levels.last, level.mark ?? mark == mark, !followsKey else { return false }
+    guard let level = levels.last, level.mark.mayEqual(mark), !followsKey else { return false }
     if level.mark == nil, let outer = level.outerName { parts.append(CommandPart(kind: .type, text: outer)) }
     let key = CommandPart.folded(word)
     levels[levels.count - 1].mark = mark

@@ -36,7 +36,7 @@ struct DifferenceTally {
     entryCount += 1
     let hasThreeCopies = Set(examples.map(\.pair)).count > 2
     if hasThreeCopies, Set(examples.flatMap(\.values)).count > 2 { variedCount += 1 }
-    if firstContext ?? context != context { hasDistinctEntries = true }
+    if firstContext.isKnownToDiffer(from: context) { hasDistinctEntries = true }
     firstContext = firstContext ?? context
     for values in examples.map(\.values).uniqued where uses[values] != nil || uses.count < Self.exampleMaximum
     {

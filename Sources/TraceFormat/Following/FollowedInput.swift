@@ -20,7 +20,9 @@ package struct FollowedInput {
 
   /// - Throws: why a path cannot be opened.
   package init(paths: [String], options: ReadingOptions, symbols: TraceSymbols) throws(ReadingError) {
-    (self.paths, self.options, self.symbols) = (FollowedPaths(paths, options: options), options, symbols)
+    self.paths = FollowedPaths(paths, options: options)
+    self.options = options
+    self.symbols = symbols
     // One bad line must not end the watch.
     var tolerant = options
     tolerant.skipsBadLines = true

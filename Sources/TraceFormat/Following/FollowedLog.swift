@@ -34,7 +34,9 @@ final class FollowedLog {
   static let gapKind = ReadingError.Kind.malformed(found: "a gap", expected: "the next line")
 
   init(_ source: any LiveSource, name: String, isInFolder: Bool) {
-    (self.name, self.isInFolder, lines) = (name, isInFolder, LiveLines(source))
+    self.name = name
+    self.isInFolder = isInFolder
+    lines = LiveLines(source)
   }
 
   /// Accepts the lines that `lines` has just delivered, the first of which has this number.
@@ -63,7 +65,10 @@ final class FollowedLog {
   }
 
   /// Discards the lines in which no format was detected.
-  func dropHead() { (head, hasNewHead) = ([], false) }
+  func dropHead() {
+    head = []
+    hasNewHead = false
+  }
 
   /// Hands the waiting lines to a new reader.
   ///

@@ -8,7 +8,10 @@ struct FollowedPaths {
   /// How deep folders within a folder are searched; links may form a cycle.
   private static let depthMaximum = 8
 
-  init(_ paths: [String], options: ReadingOptions) { (self.paths, self.options) = (paths, options) }
+  init(_ paths: [String], options: ReadingOptions) {
+    self.paths = paths
+    self.options = options
+  }
 
   /// Whether new files may appear.
   var hasFolders: Bool { paths.contains(where: Platform.isFolder) }

@@ -81,7 +81,8 @@ final class GrowingFile: LiveSource {
     earlier = earlier.suffix(Self.earlierMaximum - 1) + [(identity, mark)]
     rotationCount += 1
     olderFiles = Set(Self.rotatedFiles(of: path).map(\.identity)).subtracting([file.identity])
-    (mark, isInHole) = (OpenFile.Mark(), true)
+    mark = OpenFile.Mark()
+    isInHole = true
     return .rotation(rotation)
   }
 

@@ -34,12 +34,16 @@ struct LiveLines {
     case .nothingYet: return .nothingYet
     case .rotation(let rotation):
       let cutsLine = hasPartialLine
-      (partial, isSkippingLine) = ([], false)
+      partial = []
+      isSkippingLine = false
       rotationOffsets.append(count)
       return .rotation(rotation, cutsLine: cutsLine)
     case .end:
       guard !partial.isEmpty else { return .end }
-      defer { (partial, queued) = ([], .end) }
+      defer {
+        partial = []
+        queued = .end
+      }
       count += 1
       return .lines(partial)
     }
@@ -55,7 +59,8 @@ struct LiveLines {
     guard let last = bytes.lastIndex(of: Self.newline) else {
       partial += bytes
       guard partial.count > LineReader.lineLengthMaximumDefault else { return .lines([]) }
-      (partial, isSkippingLine) = ([], true)
+      partial = []
+      isSkippingLine = true
       return .longLine
     }
     let lines = partial + bytes[...last]

@@ -51,7 +51,10 @@ final class LivePipe: LiveSource {
 
   var signalingDescriptor: CInt? { descriptor }
 
-  init(_ descriptor: CInt, name: String) { (self.descriptor, self.name) = (descriptor, name) }
+  init(_ descriptor: CInt, name: String) {
+    self.descriptor = descriptor
+    self.name = name
+  }
 
   deinit {
     if descriptor != Platform.standardInput { try? Platform.close(descriptor) }

@@ -27,7 +27,9 @@ final class OpenFile {
       try? Platform.close(descriptor)
       throw ReadingError(file: path, kind: .unreadable(reason: "it is no longer a regular file"))
     }
-    (self.path, self.descriptor, identity) = (path, descriptor, status.identity)
+    self.path = path
+    self.descriptor = descriptor
+    identity = status.identity
   }
 
   deinit { try? Platform.close(descriptor) }

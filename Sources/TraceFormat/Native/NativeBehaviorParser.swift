@@ -48,8 +48,10 @@ struct NativeBehaviorParser {
   }
 
   private mutating func readBehavior(_ line: Span<UInt8>) throws(ReadingError) {
-    var (behavior, group) = (CheckedBehavior(), TraceSymbols.defaultGroup)
-    var (loop, action): (Int?, BehaviorState.Action?) = (nil, nil)
+    var behavior = CheckedBehavior()
+    var group = TraceSymbols.defaultGroup
+    var loop: Int? = nil
+    var action: BehaviorState.Action? = nil
     var failure = CheckedBehavior.Failure(.error)
     var unread = CheckedBehavior.UnreadMembership(variable: "", state: 0)
     var seen: KeySet<BehaviorKey> = []

@@ -3,7 +3,8 @@ extension NativeEventParser {
   mutating func readObservation(
     _ moment: Observation.Moment, _ line: Span<UInt8>
   ) throws(ReadingError) {
-    let (place, start) = (Int(draft.server.value?.rawValue ?? 0) % observations.count, scanner.position)
+    let place = Int(draft.server.value?.rawValue ?? 0) % observations.count
+    let start = scanner.position
     if scanner.skip(observations[place], line) {
       draft.observation = observations[place].value
     } else {

@@ -88,7 +88,8 @@ extension NativeEventParser {
     var state: UInt32 = 0
     if text[last.start - 1] == UInt8(ascii: "#") {
       guard let before = Self.number(atEndOf: text.extracting(first: last.start - 1)) else { return nil }
-      (line, state) = (before, last.value)
+      line = before
+      state = last.value
     }
     guard text[line.start - 1] == UInt8(ascii: ":") else { return nil }
     let name = text.extracting(first: line.start - 1)

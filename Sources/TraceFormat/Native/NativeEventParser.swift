@@ -96,9 +96,13 @@ struct NativeEventParser {
   }
 
   private mutating func reset() {
-    (source, part) = (0, 0)
-    (process, caller, rpc) = (nil, nil, nil)
-    (payloadText, expectedText) = (nil, nil)
+    source = 0
+    part = 0
+    process = nil
+    caller = nil
+    rpc = nil
+    payloadText = nil
+    expectedText = nil
     scanner = NativeScanner()
     draft = EventDraft()
     batch = NativeBatch()

@@ -8,11 +8,13 @@ struct NativeTime {
 
   init?(_ text: Span<UInt8>) {
     if let moment = WallTime(iso8601: text) {
-      (self.moment, isLocal) = (moment, false)
+      self.moment = moment
+      isLocal = false
       return
     }
     guard let time = Self.timestamp(text) ?? Self.timestamp(withExponent: text) else { return nil }
-    (moment, isLocal) = (WallTime(nanoseconds: time.nanoseconds), !time.hasZone)
+    moment = WallTime(nanoseconds: time.nanoseconds)
+    isLocal = !time.hasZone
   }
 
   private static func timestamp(_ text: Span<UInt8>) -> Timestamp? {
@@ -33,7 +35,8 @@ struct NativeTime {
   private static func dayExists(_ text: Span<UInt8>) -> Bool {
     guard text[8].is("3") || text[8].is("2") && text[9].is("9") else { return true }
     var midnight = text.extracting(first: 10).copied + Array("T00:00:00Z".utf8)
-    (midnight[4], midnight[7]) = (UInt8(ascii: "-"), UInt8(ascii: "-"))
+    midnight[4] = UInt8(ascii: "-")
+    midnight[7] = UInt8(ascii: "-")
     return WallTime(iso8601: midnight.span) != nil
   }
 }

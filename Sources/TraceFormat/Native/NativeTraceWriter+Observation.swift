@@ -7,7 +7,8 @@ extension NativeTraceWriter {
     // Bypass the cache: a state hash's text can change, and a writer that collects servers must see them.
     let hasText = observation.stateHash.value.map { symbols.payloadTexts[$0] != nil } ?? false
     guard !hasText, mentionedServers == nil else { return writeState(observation) }
-    let (place, start) = (Int(server.rawValue) % observations.count, json.bytes.count)
+    let place = Int(server.rawValue) % observations.count
+    let start = json.bytes.count
     if observations[place].value == observation { return json.value(json: observations[place].text) }
     writeState(observation)
     let text = json.bytes[start...]

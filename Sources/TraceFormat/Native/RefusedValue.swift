@@ -9,7 +9,8 @@ struct RefusedValue {
 
   /// The error with the key of the value that it is about, and the fix if the mistake is a common one.
   static func explaining(_ error: ReadingError, in line: Span<UInt8>) -> ReadingError {
-    var (error, scanner) = (error, JSONScanner())
+    var error = error
+    var scanner = JSONScanner()
     guard let column = error.column, let value = try? find(at: column - 1, under: nil, &scanner, line) else {
       return error
     }

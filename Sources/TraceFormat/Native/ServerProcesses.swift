@@ -18,6 +18,6 @@ struct ServerProcesses {
     let member = Member(group: event.group, server: event.server, file: event.position.file)
     if event.kind == .start { running[member] = process }
     // An event is rejected only if both it and the server's latest start name a process, and the two differ.
-    return process == nil || running[member] ?? process == process
+    return process == nil || running[member].mayEqual(process)
   }
 }

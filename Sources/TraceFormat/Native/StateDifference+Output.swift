@@ -19,7 +19,8 @@ extension StateDifference {
   /// A value as it may be shown: under `--redact`, with a pseudonym for each word and string, but not for the names of fields.
   package static func shown(_ value: String) -> String {
     guard Redaction.isActive else { return value }
-    var (result, rest) = ("", value.utf8[...])
+    var result = ""
+    var rest = value.utf8[...]
     while let first = rest.first {
       var token = rest.prefix { $0.isAlphanumeric || $0 >= 0x80 || $0.isOne(of: "_#-") }
       if first == UInt8(ascii: "\"") { token = string(atStartOf: rest) }

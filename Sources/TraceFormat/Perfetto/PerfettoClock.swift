@@ -18,7 +18,10 @@ struct PerfettoClock {
   private let origin: Int64?
 
   /// - Parameter origin: the earliest time, if the trace is known to have timestamps.
-  init(origin: Int64?) { (self.origin, source) = (origin, origin == nil ? nil : .wallTime) }
+  init(origin: Int64?) {
+    self.origin = origin
+    source = origin == nil ? nil : .wallTime
+  }
 
   static func clamped(_ time: Int64) -> Int64 { max(times.lowerBound, min(times.upperBound, time)) }
 

@@ -22,9 +22,14 @@ package struct PerfettoPeriod: Sendable {
     group: GroupID, track: Track, name: String?, begin: Int64, end: Int64, details: String?,
     term: (value: Term, isExact: Bool)?, line: SourcePosition?
   ) {
-    (self.group, self.track, self.name) = (group, track, name)
-    (self.begin, self.end) = (PerfettoClock.clamped(begin), PerfettoClock.clamped(max(begin, end)))
-    (self.details, self.term, self.line) = (details, term, line)
+    self.group = group
+    self.track = track
+    self.name = name
+    self.begin = PerfettoClock.clamped(begin)
+    self.end = PerfettoClock.clamped(max(begin, end))
+    self.details = details
+    self.term = term
+    self.line = line
   }
 
   func owner(_ symbols: TraceSymbols) -> LineOwner? {

@@ -91,7 +91,8 @@ extension TraceInput {
   ///
   /// The positions of the events have their times.
   package mutating func forEachBatch(passTo analyses: [Analysis], usesThreads: Bool) {
-    let (pipeline, gate) = (BatchPipeline(analyses), symbols.gate)
+    let pipeline = BatchPipeline(analyses)
+    let gate = symbols.gate
     sizeWatch = SizeWatch(options.sizeLimit)
     gate.wait = pipeline.drain
     let semaphore = DispatchSemaphore(value: 1)

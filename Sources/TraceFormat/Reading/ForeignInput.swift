@@ -5,7 +5,10 @@ struct ForeignInput {
   /// What the user should do; nil for the default advice, which is to pass the servers' logs.
   var advice: String?
 
-  private init(_ name: String, _ advice: String? = nil) { (self.name, self.advice) = (name, advice) }
+  private init(_ name: String, _ advice: String? = nil) {
+    self.name = name
+    self.advice = advice
+  }
 
   /// Recognizes the kind from the first bytes of a file and their lines; nil if it may be a log.
   init?(_ prefix: [UInt8], lines: [ArraySlice<UInt8>]) {

@@ -2,7 +2,8 @@ extension InputDoubts {
   /// The doubts about a file that has been read.
   init(of number: Int, in input: TraceInput) {
     self.init()
-    let (file, source) = (input.files[number], input.sources[number])
+    let file = input.files[number]
+    let source = input.sources[number]
     if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
     skippedLeaderLines[file.name] = file.tally.skippedLeaderLine
     hasIgnoredDecrease = file.tally.ignoredDecreaseLine != nil

@@ -14,7 +14,8 @@ struct Refusal {
   init(_ prefix: [UInt8], ownMappings: [String]) {
     let lines = prefix.split(separator: UInt8(ascii: "\n")).filter { !$0.starts(with: "```".utf8) }
     if let kind = ForeignInput(prefix, lines: lines) {
-      (found, advice) = (kind.name, kind.advice ?? Self.giveLogs)
+      found = kind.name
+      advice = kind.advice ?? Self.giveLogs
     } else if !ownMappings.isEmpty {
       let line = lines.first { RaftWords.occur(in: $0.span) } ?? lines.first ?? []
       found = ReadingError.quote(line.span)
@@ -51,7 +52,8 @@ struct Refusal {
     } catch {
       return nil
     }
-    let (hasServer, hasEvent) = (keys.contains("server"), keys.contains("event"))
+    let hasServer = keys.contains("server")
+    let hasEvent = keys.contains("event")
     let hasState = keys.contains("after") || keys.contains("before")
     guard [hasServer, hasEvent, hasState].count(where: { $0 }) > 1, !keys.contains("msg") else { return nil }
     let problem = hasEvent ? "with an unknown event" : "without the key \"event\""

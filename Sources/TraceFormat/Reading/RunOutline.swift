@@ -104,7 +104,8 @@ struct RunOutline {
   private mutating func consider(
     _ events: [TraceEvent], _ format: InputFormat, _ dialect: SourceDialect, _ symbols: TraceSymbols
   ) {
-    let (isDisk, isHistory) = (format.isFromDisk, format.isClientHistory)
+    let isDisk = format.isFromDisk
+    let isHistory = format.isClientHistory
     let isLog = format.mapping?.isFromKnownSystem ?? false
     for event in events {
       guard !isHistory, !symbols.areClients(event.server) else {

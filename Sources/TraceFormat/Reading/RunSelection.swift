@@ -20,7 +20,8 @@ struct RunSelection {
 
   /// - Throws: `malformed`, with the two sub-folders and the cause, if they may be separate runs.
   init(_ paths: [String], below root: String, options: ReadingOptions) throws(ReadingError) {
-    (traces, self.root) = (paths, root)
+    traces = paths
+    self.root = root
     let rootDepth = root.split(separator: "/").count
     let files = paths.map { File(path: $0, folders: Self.folders(of: $0, rootDepth: rootDepth)) }
     guard files.contains(where: { $0.folders != files[0].folders }) else { return }

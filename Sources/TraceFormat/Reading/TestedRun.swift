@@ -69,13 +69,15 @@ package struct TestedRun: Sendable {
       guard TesterReader.recognizes(lines.prefix(LineReader.probeLength)),
         (try? table.guess(lines)).map({ $0.mapping != nil && LogGuess.isLabOutput(lines) }) ?? true
       else { return nil }
-      var (reader, events) = (TesterReader(lines), [TraceEvent]())
+      var reader = TesterReader(lines)
+      var events = [TraceEvent]()
       do throws(ReadingError) {
         while try reader.read(into: &events) {}
       } catch {
         return nil
       }
-      (self.path, tests) = (path, reader.tally.tests)
+      self.path = path
+      tests = reader.tally.tests
     }
 
     /// The path of the output that belongs to traces; nil if there is none, or if several fit equally well.

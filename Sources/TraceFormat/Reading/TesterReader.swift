@@ -29,7 +29,8 @@ struct TesterReader: TraceReader {
   mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     for _ in 0..<Self.batchLineCount {
       guard let line = try lines.next() else { return false }
-      (tally.lines, tally.linesWithoutEvents) = (tally.lines + 1, tally.linesWithoutEvents + 1)
+      tally.lines = tally.lines + 1
+      tally.linesWithoutEvents = tally.linesWithoutEvents + 1
       lines.withBytes(of: line) { _ = tally.tests.consider($0, line: line.number) }
     }
     return true

@@ -27,7 +27,8 @@ extension TraceInput {
         reader.seams = FileSeams(sequence, from: position)
         sources[number].reader = reader
         guard position > 0 else { continue }
-        (sources[numbers[position - 1]].successor, sources[number].awaitsPredecessor) = (number, true)
+        sources[numbers[position - 1]].successor = number
+        sources[number].awaitsPredecessor = true
         aliases.removeFile(files[number].name, continuing: files[numbers[0]].name)
       }
     }
@@ -41,7 +42,8 @@ extension TraceInput {
     guard !sources[file].isStopped, let reader = (sources[file].reader as? TextLogReader)?.continued() else {
       return
     }
-    (sources[next].reader, sources[next].head) = (reader, sources[file].head ?? file)
+    sources[next].reader = reader
+    sources[next].head = sources[file].head ?? file
   }
 }
 

@@ -115,7 +115,8 @@ public struct TraceInput {
   public init(sources: [ByteSource], options: ReadingOptions, symbols: TraceSymbols) throws(ReadingError) {
     self.options = options
     self.symbols = symbols
-    let (format, table) = (options.format, options.table)
+    let format = options.format
+    let table = options.table
     aliases = ServerAliases(symbols: symbols)
     stage = LifetimeStage(symbols: symbols)
     commands = CommandStage(symbols: symbols)
@@ -372,7 +373,8 @@ public struct TraceInput {
         stage = nil
       } else {
         stage?.finish()
-        (symbols.run.lifetimes, hasDecided) = (stage?.lifetimes ?? ClusterLifetimes(), true)
+        symbols.run.lifetimes = stage?.lifetimes ?? ClusterLifetimes()
+        hasDecided = true
       }
     }
     return nil
@@ -464,7 +466,8 @@ public struct TraceInput {
 
   /// Whether a file is a trace whose events may not be in the order in which they happened.
   private func isUnorderedTrace(_ file: Int) -> Bool {
-    let (unwrapping, format) = (sources[file].lines.unwrapping, files[file].format)
+    let unwrapping = sources[file].lines.unwrapping
+    let format = files[file].format
     guard format.mapping == nil else { return false }
     return unwrapping.isOrderUncertain || unwrapping.hasTies
       || unwrapping.hasSeveralSources && (sources[file].wasOrdered || format.isClientHistory)

@@ -21,7 +21,9 @@ struct ShiVizRecord {
     guard let host = places["host"], let clock = places["clock"], let event = places["event"] else {
       return nil
     }
-    (self.host, self.clock, self.event) = (host, clock, event)
+    self.host = host
+    self.clock = clock
+    self.event = event
   }
 
   /// Parses a clock, which is a JSON object, and keeps its host names as written.

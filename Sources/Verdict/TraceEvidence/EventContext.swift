@@ -43,7 +43,7 @@ package struct EventContext {
 extension SourceDialect {
   /// Whether the event may start a new server that reuses the ID: a start in term 0, or without a term.
   package func mayBeNewServer(_ event: TraceEvent) -> Bool {
-    reusesIdentities && event.isStart && event.observation.currentTerm.value ?? .zero == .zero
+    reusesIdentities && event.isStart && event.observation.currentTerm.value.mayEqual(.zero)
   }
 }
 

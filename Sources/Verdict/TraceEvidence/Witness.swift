@@ -9,7 +9,9 @@ public struct Witness: Hashable, Sendable {
     let statement: Statement
 
     init(_ position: SourcePosition, _ server: ServerID, _ statement: Statement) {
-      (self.position, self.server, self.statement) = (position, server, statement)
+      self.position = position
+      self.server = server
+      self.statement = statement
     }
   }
 

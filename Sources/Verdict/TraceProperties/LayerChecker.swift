@@ -44,7 +44,9 @@ struct LayerChecker {
 
   /// Takes in the events of a batch, with its gaps and assumed restarts.
   mutating func consider(_ events: [TraceEvent], in batch: some EventSource) {
-    let (events, dialect, input) = (events.span, batch.dialect, batch.source)
+    let events = events.span
+    let dialect = batch.dialect
+    let input = batch.source
     batchNamesProcesses = batch.namesProcesses
     replay.note(namesProcesses: batchNamesProcesses)
     for i in events.indices { consider(events[i], dialect: dialect, input: input) }
@@ -344,7 +346,7 @@ extension TraceEvent {
   /// A placeholder at index 0 has term 0.
   fileprivate var appendsEntryZero: Bool {
     guard case .entriesAppended(let batch) = kind, let first = batch.entries.first else { return false }
-    return first.index == .zero && first.term.value ?? .zero > .zero
+    return first.index == .zero && first.term.value.isKnownAbove(.zero)
   }
 
   fileprivate func with(_ kind: EventKind) -> TraceEvent {

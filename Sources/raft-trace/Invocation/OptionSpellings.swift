@@ -36,7 +36,8 @@ struct OptionSpellings {
 
   /// The command line in today's spelling.
   func translated() throws -> [String] {
-    var (result, rest): ([String], ArraySlice<String>) = ([], words[...])
+    var result: [String] = []
+    var rest: ArraySlice<String> = words[...]
     while rest.first != "--", let word = rest.popFirst() {
       let name = Self.name(in: word)
       let isJoined = name != word

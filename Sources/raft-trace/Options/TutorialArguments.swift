@@ -60,7 +60,8 @@ struct TutorialArguments: ParsableArguments {
 
   /// Every bound with its value.
   func words(_ model: TutorialModel) -> [String] {
-    let (bounds, specification) = (model.bounds, model.specification)
+    let bounds = model.bounds
+    let specification = model.specification
     let heartbeats = bounds.heartbeatMaximum.map { "heartbeat rounds ≤ \($0)" }
     return ["concurrent actions ≤ \(bounds.concurrentMaximum)", "elections ≤ \(bounds.electionMaximum)"]
       + (specification.has(.submitCommand) ? ["commands ≤ \(bounds.submitMaximum)"] : [])

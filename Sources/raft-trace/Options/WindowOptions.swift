@@ -84,7 +84,8 @@ struct WindowOptions: ParsableArguments {
 
   /// The nanoseconds of `90s`, `1.5h` or `1h30m`; more than a century is as good as a century.
   private static func duration(_ text: String) -> Int64? {
-    var (rest, total) = (text[...], 0.0)
+    var rest = text[...]
+    var total = 0.0
     repeat {
       let number = rest.prefix { $0.isNumber || $0 == "." }
       let unit = rest.dropFirst(number.count).prefix { $0.isLetter }

@@ -131,7 +131,8 @@ struct Check: Subcommand {
     context.readingOptions = input.readingOptions
     context.isStrict = failure.strict
     if !mode.each, !Redaction.isActive { context.arguments = input.files }
-    (context.failingWarnings, context.failingState) = (failure.failingWarnings, failure.failingState)
+    context.failingWarnings = failure.failingWarnings
+    context.failingState = failure.failingState
     if failure.failingState != nil || mode.follow {
       context.now = WallTime(nanoseconds: Duration.seconds(Platform.seconds).nanoseconds)
     }

@@ -210,11 +210,15 @@ struct Minimize: Subcommand {
     if !report.findsViolation, let prefix, case let early = prefix.check(symbols: symbols),
       early.findsViolation
     {
-      (trace, report) = (prefix, early)
+      trace = prefix
+      report = early
     }
     if report.findsViolation, let confirmed = trace.confirming(report) {
       let again = confirmed.check(symbols: symbols)
-      if again.findsViolation { (trace, report) = (confirmed, again) }
+      if again.findsViolation {
+        trace = confirmed
+        report = again
+      }
     }
     trace.isMinimized = source.files.indices.allSatisfy { source.producer(of: $0) == ResultTrace.producer }
     return (trace, report)

@@ -81,7 +81,7 @@ struct Render: Subcommand {
   func validate() throws {
     let format = try format
     if let max, max < 1 { throw ValidationError("--max-events must be at least 1.") }
-    if isFolded, view ?? .state != .state || !DiagramView.state.formats.contains(format) {
+    if isFolded, view.isKnownToDiffer(from: .state) || !DiagramView.state.formats.contains(format) {
       throw ValidationError("--each, --fold and --max-nodes apply only to a state graph.")
     }
     if view == .logs, max != nil || filter.isNarrowing {

@@ -88,7 +88,8 @@ struct Simulate: Subcommand {
   ///
   /// - Returns: how many events were written.
   private func write(_ simulator: inout Simulator) throws -> Int {
-    let (symbols, aspects) = (TraceSymbols(), try aspects)
+    let symbols = TraceSymbols()
+    let aspects = try aspects
     let file = try OutputFile(output, protecting: overwrite.protected)
     var clock = SimulatedClock(
       seed: seed, serverCount: simulator.state.serverCount, skewMaximum: simulator.options.clockSkewMaximum)

@@ -93,7 +93,8 @@ struct AgreementTests {
   }
 
   private func compareViewer(_ run: JSONValue, _ history: ReportedHistory) {
-    let (lanes, states) = (run.list("lanes"), run.list("states"))
+    let lanes = run.list("lanes")
+    let states = run.list("states")
     let steps = zip(run["steps"]?.list("lane") ?? [], run["steps"]?.list("state") ?? [])
     let drawn = steps.compactMap { lane, number -> Leader? in
       let state = states[number.number ?? 0].items
@@ -199,7 +200,8 @@ struct AgreementTests {
       #expect(titles.contains { title in words.allSatisfy { title.contains($0) } }, "\(output): \(words)")
     }
     let hasIncident = !outputs.report.list("incidents").isEmpty
-    let (count, all) = (listed.count + others, titles.count { !headline.contains($0) })
+    let count = listed.count + others
+    let all = titles.count { !headline.contains($0) }
     #expect(hasIncident || output != "state graph" ? count <= all : count == all, "\(output)")
   }
 

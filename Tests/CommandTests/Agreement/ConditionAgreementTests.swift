@@ -15,7 +15,8 @@ struct ConditionAgreementTests {
     let perfetto = try JSONValue(try output("convert --to perfetto")).list("traceEvents")
     let claims = try JSONValue(try output("check --output json")).list("claims")
     for data in page.trace.list("runs") {
-      let (group, timeline) = (data["group"]?.text ?? "", DrawnTimeline(data, page))
+      let group = data["group"]?.text ?? ""
+      let timeline = DrawnTimeline(data, page)
       guard !timeline.bars.isEmpty else { continue }
       func diagram(_ options: String) throws -> String {
         try output("render -o - \(options) --group \(RecordedRun.quoted(group))")

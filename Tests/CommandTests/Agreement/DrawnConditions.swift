@@ -63,7 +63,8 @@ struct DrawnTimeline {
       // An event may be drawn after one with a later timestamp, if it depends on that.
       latest = max(latest, moment.time + moment.unit - 1)
       let earliest = moments[i...].lazy.map(\.time).min() ?? moment.time
-      let (from, to) = (earliest - skew, latest + skew)
+      let from = earliest - skew
+      let to = latest + skew
       return moment.standings.compactMap { server, standing -> String? in
         let own = bars.filter { $0.server == server }
         let near = own.filter { $0.from <= to && $0.to >= from }.map(\.standing)
@@ -112,9 +113,10 @@ struct DrawnMoment {
     for line in svg.split(separator: "\n") {
       let values = line.split(separator: "\"", omittingEmptySubsequences: false)
       guard values.count > 8 else { continue }
-      let (a, b, c, d) = (
-        Double(values[1]) ?? 0, Double(values[3]) ?? 0, Double(values[5]) ?? 0, Double(values[7]) ?? 0
-      )
+      let a = Double(values[1]) ?? 0
+      let b = Double(values[3]) ?? 0
+      let c = Double(values[5]) ?? 0
+      let d = Double(values[7]) ?? 0
       let text = (values.last ?? "").dropFirst().dropLast("</text>".count)
       if line.hasPrefix("<text"), c == 15, line.contains("middle") {
         lanes[a] = String(text)

@@ -31,10 +31,15 @@ struct DrawnOrderTests {
   }
 
   private func checkArrows(of run: JSONValue, lanes: [Int?], _ data: ViewerPageData) {
-    var (sendings, arrivals) = (Set<[Int]>(), Set<Int>())
+    var sendings = Set<[Int]>()
+    var arrivals = Set<Int>()
     for message in run.list("messages") {
       let cells = message.items.map { $0.number ?? -1 }
-      let (from, to, sent, ended, isReply) = (cells[0], cells[1], cells[2], cells[3], cells[5])
+      let from = cells[0]
+      let to = cells[1]
+      let sent = cells[2]
+      let ended = cells[3]
+      let isReply = cells[5]
       let ends = [sent, ended].filter { $0 >= 0 }.map { data.describe($0, of: run) }
       #expect(sent < 0 || sendings.insert([sent, to, isReply]).inserted, "sent twice: \(ends)")
       #expect(ended < 0 || arrivals.insert(ended).inserted, "arrives twice: \(ends)")

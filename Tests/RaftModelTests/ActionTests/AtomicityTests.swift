@@ -68,7 +68,8 @@ struct AtomicityTests {
     let model = Self.everything(change)
     var cluster = ModelCluster(4, voters: [n1, n2, n3], rules: model.rules)
     var random = SeededRandom(seed: seed)
-    var (taken, refused) = (0, 0)
+    var taken = 0
+    var refused = 0
     for _ in 0..<60 {
       var possible: [Action] = []
       for action in Self.actions(cluster.state) {

@@ -96,17 +96,20 @@ import TraceFormat
 
   /// A writer does not check its capacity, and parts as long as these are not cached.
   @Test func theLargestStateFitsAWriter() {
-    let (term, index) = (Term(UInt64(UInt32.max)), LogIndex(1 << 30))
-    let (all, position) = (ServerSet(first: ServerSet.capacity), LogPosition(term: term, index: index))
+    let term = Term(UInt64(UInt32.max))
+    let index = LogIndex(1 << 30)
+    let all = ServerSet(first: ServerSet.capacity)
+    let position = LogPosition(term: term, index: index)
     let entry = ServerLog.Entry.membership(term: term, Membership(voters: all, outgoingVoters: all))
     var state = ClusterState(serverCount: ServerSet.capacity, membership: Membership(voters: all))
     for i in all {
       state[i].log = ServerLog(snapshot: .init(position: position, membership: Membership(voters: all)))
       while !state[i].log.isFull { state[i].log.append(entry) }
-      (state[i].currentTerm, state[i].commitIndex, state[i].machine) = (term, index, .max)
-      (state[i].nextIndex, state[i].matchIndex) = (
-        ServerTable(repeating: index), ServerTable(repeating: index)
-      )
+      state[i].currentTerm = term
+      state[i].commitIndex = index
+      state[i].machine = .max
+      state[i].nextIndex = ServerTable(repeating: index)
+      state[i].matchIndex = ServerTable(repeating: index)
     }
     var entries = EntryList()
     while entries.count < EntryList.capacity { entries.append(entry) }

@@ -32,8 +32,10 @@ struct FastPathTests {
     let lines = try #require(file.counterexamples.map(\.lines).max { $0.count < $1.count })
     let states = try Scenario(lines, in: model).steps.map(\.before)
     model.bounds.messageMaximum = Network.capacity
-    (model.bounds.termMaximum, model.bounds.logLengthMaximum) = (100, ServerLog.capacity)
-    (model.bounds.restartMaximum, model.bounds.readMaximum) = (100, 100)
+    model.bounds.termMaximum = 100
+    model.bounds.logLengthMaximum = ServerLog.capacity
+    model.bounds.restartMaximum = 100
+    model.bounds.readMaximum = 100
     #expect(!compare(model, along: states).isEmpty)
   }
 
@@ -114,7 +116,8 @@ struct FastPathTests {
     }
 
     // As in the explorer, both states are reused.
-    var (decoded, room) = (model.initialState, model.initialState)
+    var decoded = model.initialState
+    var room = model.initialState
     for state in states {
       let written = encoding(state)
       written.withUnsafeBufferPointer {
@@ -169,7 +172,8 @@ struct FastPathTests {
   private func withoutCachedEncodings(_ state: ClusterState) -> ClusterState {
     var copy = ClusterState(serverCount: state.serverCount, membership: .none)
     for i in state.allServers { copy[i] = state[i] }
-    (copy.network, copy.history) = (state.network, state.history)
+    copy.network = state.network
+    copy.history = state.history
     return copy
   }
 }

@@ -56,9 +56,8 @@ struct MembershipTests {
 
   @Test("Majorities of configurations that differ by one server overlap", arguments: 1...6)
   func overlap(_ size: Int) {
-    let (old, new) = (
-      Membership(voters: ServerSet(first: size)), Membership(voters: ServerSet(first: size + 1))
-    )
+    let old = Membership(voters: ServerSet(first: size))
+    let new = Membership(voters: ServerSet(first: size + 1))
     for bits in 0..<UInt8(128) {
       let some = ServerSet(bits: bits)
       let rest = ServerSet(first: 7).subtracting(some)
@@ -105,7 +104,8 @@ struct MembershipTests {
   @Test("Under joint consensus several voters may be exchanged, under the simple change only one")
   func several() throws {
     let target = voters(n3, n4, n5)
-    let (joint, simple) = (try led(.joint, voters: n1, n2, n3), try led(.oneServer, voters: n1, n2, n3))
+    let joint = try led(.joint, voters: n1, n2, n3)
+    let simple = try led(.oneServer, voters: n1, n2, n3)
     #expect(joint.refusal(of: .changeMembership(n1, to: target)) == nil)
     #expect(simple.refusal(of: .changeMembership(n1, to: target)) != nil)
   }

@@ -17,7 +17,8 @@ struct TutorialGraphTests {
   private static func fields(of message: ArraySlice<UInt8>) throws -> [Field] {
     var rest = message
     func varint() -> UInt64 {
-      var (result, shift): (UInt64, UInt64) = (0, 0)
+      var result: UInt64 = 0
+      var shift: UInt64 = 0
       while let byte = rest.popFirst() {
         result |= UInt64(byte & 0x7f) << shift
         if byte < 0x80 { break }

@@ -127,7 +127,8 @@ struct HistoryTests {
         operation: ClientOperation(client: NameID(0), request: UInt64(i)),
         position: SourcePosition(file: FileID(0), line: 1))
     }
-    var (enough, few) = (100, 3)
+    var enough = 100
+    var few = 3
     #expect(Register(calls).verdict(budget: &enough) == .linearizable)
     #expect(Register(calls).verdict(budget: &few) == .gaveUp(after: 5))
   }

@@ -35,7 +35,8 @@ struct ComparisonPropertyTests {
     let trace = SimulatedCluster.run(seed: seed)
     for extent in [Hiding.Extent.fields, .details] {
       var hiding = Hiding(extent, seed: seed)
-      let (a, b) = (hiding.apply(to: trace), hiding.apply(to: trace))
+      let a = hiding.apply(to: trace)
+      let b = hiding.apply(to: trace)
       #expect(trace.compared(with: a).verdict == .same, "seed \(seed), \(extent)")
       #expect(a.compared(with: b).verdict == .same, "seed \(seed), \(extent), both")
     }
@@ -93,8 +94,10 @@ struct ComparisonPropertyTests {
 
   @Test("B against A mirrors A against B", arguments: TestScale.sample(seeds, quick: 5))
   func mirror(seed: UInt64) throws {
-    let (x, y) = (SimulatedCluster.run(seed: seed), SimulatedCluster.run(seed: seed + 100))
-    let (there, back) = (x.compared(with: y), y.compared(with: x))
+    let x = SimulatedCluster.run(seed: seed)
+    let y = SimulatedCluster.run(seed: seed + 100)
+    let there = x.compared(with: y)
+    let back = y.compared(with: x)
     #expect(there.verdict == back.verdict)
     #expect(there.first == back.first, "seed \(seed)")
     #expect(there.leftOut.map(\.event) == back.leftOut.map(\.event))

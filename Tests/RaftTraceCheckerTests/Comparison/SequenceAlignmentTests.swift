@@ -9,7 +9,8 @@ struct SequenceAlignmentTests {
   @Test("with as few differences as a plain table finds", arguments: 1...200 as ClosedRange<UInt64>)
   func shortest(seed: UInt64) {
     var random = SeededRandom(seed: seed)
-    let (a, b) = (letters(&random), letters(&random))
+    let a = letters(&random)
+    let b = letters(&random)
     let alignment = SequenceAlignment(a: 0..<a.count, b: 0..<b.count) { a[$0] == b[$1] }
     expectValid(alignment, a, b)
     let own = alignment.stretches.reduce(0) { $0 + $1.a.count + $1.b.count }
@@ -19,7 +20,8 @@ struct SequenceAlignmentTests {
   @Test("rightly where the effort is bounded", arguments: 1...200 as ClosedRange<UInt64>)
   func bounded(seed: UInt64) {
     var random = SeededRandom(seed: seed)
-    let (a, b) = (letters(&random), letters(&random))
+    let a = letters(&random)
+    let b = letters(&random)
     let alignment = SequenceAlignment(a: 0..<a.count, b: 0..<b.count, differenceMaximum: 3) { a[$0] == b[$1] }
     expectValid(alignment, a, b)
   }
@@ -41,11 +43,13 @@ struct SequenceAlignmentTests {
 
   /// Between the stretches both sequences are equal, and the stretches come in order.
   private func expectValid(_ alignment: SequenceAlignment, _ a: [Int], _ b: [Int]) {
-    var (x, y) = (0, 0)
+    var x = 0
+    var y = 0
     let end = SequenceAlignment.Stretch(a: a.count..<a.count, b: b.count..<b.count)
     for stretch in alignment.stretches + [end] {
       #expect(a[x..<stretch.a.lowerBound].elementsEqual(b[y..<stretch.b.lowerBound]))
-      (x, y) = (stretch.a.upperBound, stretch.b.upperBound)
+      x = stretch.a.upperBound
+      y = stretch.b.upperBound
     }
   }
 

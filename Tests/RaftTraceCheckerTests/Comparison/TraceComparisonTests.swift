@@ -44,7 +44,8 @@ struct TraceComparisonTests {
 
   @Test("A kind that one side never shows is a difference, or is left out and reported")
   func kinds() {
-    var (a, b) = (TraceBuilder(), TraceBuilder())
+    var a = TraceBuilder()
+    var b = TraceBuilder()
     a.start("n1", term: 1)
     a.commit("n1", 3)
     b.start("n1", term: 1)
@@ -73,7 +74,8 @@ struct TraceComparisonTests {
 
   @Test("Ignored fields are not compared, and the report lists them")
   func ignored() {
-    var (a, b) = (TraceBuilder(), TraceBuilder())
+    var a = TraceBuilder()
+    var b = TraceBuilder()
     a.start("n1", term: 1)
     a.commit("n1", 3)
     b.start("n1", term: 2)

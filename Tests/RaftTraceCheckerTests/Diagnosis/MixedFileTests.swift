@@ -69,7 +69,8 @@ struct MixedFileTests {
 
   @Test("A panic after another program's error is the server's")
   func panic() throws {
-    let (other, panic) = ("2031-03-04 10:00:01,200 ERROR backup failed", "fatal error: out of memory")
+    let other = "2031-03-04 10:00:01,200 ERROR backup failed"
+    let panic = "fatal error: out of memory"
     #expect(try File(lines: Self.etcd + [other, panic]).claims().contains { $0.contains("OutOfMemory") })
   }
 

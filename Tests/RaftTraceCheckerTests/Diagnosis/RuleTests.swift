@@ -13,7 +13,8 @@ import TraceFormat
     var testDescription: String { claim }
   }
 
-  private static let (refused, timeout) = ("connect: connection refused", "i/o timeout")
+  private static let refused = "connect: connection refused"
+  private static let timeout = "i/o timeout"
   private static let healthy = WrittenCluster()
   private static let killed = healthy.then { $0.fail([1, 2], toReach: [3], during: 10...30, refused) }
   private static let silent = healthy.then { $0.fail([1, 2], toReach: [3], during: 10...30, timeout) }
@@ -294,7 +295,8 @@ import TraceFormat
   @Test(arguments: TestScale.sample(examples, quick: 8)) func aRuleFiresOnlyWithAllItsPremises(
     _ example: Example
   ) throws {
-    let (claims, others) = (try example.fires.claims(), try example.nearly.claims())
+    let claims = try example.fires.claims()
+    let others = try example.nearly.claims()
     #expect(claims.contains { $0.hasPrefix(example.claim) }, "\(claims)")
     #expect(!others.contains { $0.hasPrefix(example.claim) }, "\(others)")
   }

@@ -42,7 +42,8 @@ struct WrittenCluster: WrittenLogs {
   }
 
   mutating func start(_ server: Int, at time: Double, term: Int) {
-    let (id, index) = (Self.id(server), term * 50)
+    let id = Self.id(server)
+    let index = term * 50
     log(server, at: time, "I | etcdmain: etcd Version: 3.3.25")
     log(
       server, at: time,
@@ -101,7 +102,8 @@ struct WrittenCluster: WrittenLogs {
   mutating func shiftClock(of server: Int, by seconds: Double) { offsets[server - 1] = seconds }
 
   mutating func keep(_ servers: [Int] = [1, 2, 3], since time: Double = -.infinity) {
-    (given, since) = (servers, time)
+    given = servers
+    since = time
   }
 
   func check() throws -> CheckResult {
@@ -109,7 +111,8 @@ struct WrittenCluster: WrittenLogs {
       var process = 4000
       let text = lines[server - 1].filter { $0.time >= since }.sorted { $0.time < $1.time }.map { line in
         let time = 36_000 + line.time + offsets[server - 1]
-        let (hour, minute) = (Int(time) / 3600, Int(time) / 60 % 60)
+        let hour = Int(time) / 3600
+        let minute = Int(time) / 60 % 60
         let clock = String(format: "%02d:%02d:%09.6f", hour, minute, time - Double(hour * 3600 + minute * 60))
         let own = "2031-03-04 \(clock) \(line.text)\n"
         guard let journalZone else { return own }

@@ -30,7 +30,9 @@ import TraceFormat
       return bytes.withBytes { Array($0) }
     }
     var seen: Set<[UInt8]> = [bytes(model.initialState)]
-    var (frontier, generated, depth) = ([model.initialState], 0, 0)
+    var frontier = [model.initialState]
+    var generated = 0
+    var depth = 0
     while true {
       var next: [ClusterState] = []
       for state in frontier {
@@ -40,7 +42,8 @@ import TraceFormat
         }
       }
       if next.isEmpty { return (seen.count, generated, depth) }
-      (frontier, depth) = (next, depth + 1)
+      frontier = next
+      depth = depth + 1
     }
   }
 

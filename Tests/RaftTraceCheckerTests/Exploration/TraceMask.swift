@@ -58,7 +58,10 @@ struct TraceMask {
     switch kind {
     case .voteDecided(var vote):
       if !fields.contains(.detailTerms) { vote.term = .unknown }
-      if !fields.contains(.messageIndices) { (vote.lastLogIndex, vote.lastLogTerm) = (.unknown, .unknown) }
+      if !fields.contains(.messageIndices) {
+        vote.lastLogIndex = .unknown
+        vote.lastLogTerm = .unknown
+      }
       return .voteDecided(vote)
     case .committed(var commit):
       if !fields.contains(.commitTerm) { commit.entryTerm = .unknown }
@@ -109,19 +112,22 @@ struct TraceMask {
     switch full.body {
     case .requestVoteRequest(var request):
       if !fields.contains(.messageIndices) {
-        (request.lastLogIndex, request.lastLogTerm) = (.unknown, .unknown)
+        request.lastLogIndex = .unknown
+        request.lastLogTerm = .unknown
       }
       message.body = .requestVoteRequest(request)
     case .appendEntriesRequest(var request):
       if !fields.contains(.messageIndices) {
-        (request.prevLogIndex, request.prevLogTerm) = (.unknown, .unknown)
+        request.prevLogIndex = .unknown
+        request.prevLogTerm = .unknown
       }
       if !fields.contains(.commit) { request.leaderCommit = .unknown }
       request.entries = shown(request.entries)
       message.body = .appendEntriesRequest(request)
     case .appendEntriesResponse(var response):
       if !fields.contains(.responseIndices) {
-        (response.matchIndex, response.conflictIndex) = (.unknown, .unknown)
+        response.matchIndex = .unknown
+        response.conflictIndex = .unknown
       }
       message.body = .appendEntriesResponse(response)
     case .installSnapshotRequest(let request):

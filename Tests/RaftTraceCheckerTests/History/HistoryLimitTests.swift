@@ -19,7 +19,7 @@ struct HistoryLimitTests {
     for line in trace.lines { _ = recorder.follow(line.event, line.dialect) }
     let track = try #require(recorder.tracks.first)
     #expect(track.segments.count == ServerTrack.segmentMaximum)
-    #expect(track.segments.last?.firstMilestone ?? 0 > 0)
+    #expect((track.segments.last?.firstMilestone ?? 0) > 0)
     #expect(track.leftOut >= 10)
   }
 }

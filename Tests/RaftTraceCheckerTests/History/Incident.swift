@@ -45,7 +45,8 @@ extension ClusterHistory.Outage {
   /// Whether both bounds are known, contain a length in seconds and are at most `slack` seconds apart.
   func bounds(_ seconds: Double, slack: Double) -> Bool {
     guard let atMost else { return false }
-    let (lower, upper) = (Double(atLeast ?? 0) / 1e9, Double(atMost) / 1e9)
+    let lower = Double(atLeast ?? 0) / 1e9
+    let upper = Double(atMost) / 1e9
     return lower <= seconds + 0.05 && seconds - 0.05 <= upper && upper - lower <= slack
   }
 }

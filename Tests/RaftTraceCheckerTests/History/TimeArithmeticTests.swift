@@ -18,7 +18,8 @@ struct TimeArithmeticTests {
 
   @Test("No comparison holds for an unknown time or duration")
   func unknown() {
-    let (time, duration): (WallTime?, Duration?) = (nil, nil)
+    let time: WallTime? = nil
+    let duration: Duration? = nil
     #expect(![time.isBefore, time.isAtOrBefore, time.isAfter, time.isAtOrAfter].contains { $0(epoch) })
     #expect(
       ![duration.isUnder, duration.isAtMost, duration.isOver, duration.isAtLeast].contains { $0(.zero) })

@@ -75,7 +75,11 @@ struct EvidenceExpectations {
     var server: ServerID
     var file: FileID
 
-    init(_ event: TraceEvent) { (group, server, file) = (event.group, event.server, event.position.file) }
+    init(_ event: TraceEvent) {
+      group = event.group
+      server = event.server
+      file = event.position.file
+    }
   }
 
   private func histories(_ lines: [RecordedTrace.Line]) -> [History: [TraceEvent]] {
@@ -108,7 +112,8 @@ struct EvidenceExpectations {
     for line in result.lines { writer.write(line.event) }
     let read = try TestTrace(sources: [ByteSource(bytes: writer.takeBytes(), name: "small.ndjson")])
     #expect(places(read.check(), read.symbols) == places(report, symbols), hint)
-    let (written, own) = (read.lines.map(\.event.position), result.lines.map(\.event.position))
+    let written = read.lines.map(\.event.position)
+    let own = result.lines.map(\.event.position)
     #expect(written.map(read.symbols.describe) == own.map(symbols.describe), hint)
   }
 

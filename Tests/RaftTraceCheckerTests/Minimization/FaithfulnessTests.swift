@@ -67,7 +67,8 @@ struct FaithfulnessTests {
   func editedLine(seed: UInt64) throws {
     var random = SplitMix64(seed: seed)
     var options = SimulationOptions()
-    (options.seed, options.stepMaximum) = (seed, 150)
+    options.seed = seed
+    options.stepMaximum = 150
     let run = try SimulatedRun(RaftModel(serverCount: 3), options)
     var count = 0
     for _ in 0..<200 where count < 3 {

@@ -19,7 +19,9 @@ struct ForeignScheduleTests {
     return try ScheduleReader(trace, symbols: symbols).read()
   }
 
-  private static let (n1, n2, n3) = (ServerID(0), ServerID(1), ServerID(2))
+  private static let n1 = ServerID(0)
+  private static let n2 = ServerID(1)
+  private static let n3 = ServerID(2)
   private static let start = ["n1", "n2", "n3"].map {
     #"{"event":"start","server":"\#($0)","after":{"currentTerm":0,"role":"follower","lastLogIndex":0,"commitIndex":0}}"#
   }
@@ -76,7 +78,8 @@ struct ForeignScheduleTests {
     let position = LogPosition.zero
     var entries = EntryList()
     entries.append(.noOperation(term: Term(1)))
-    let (a, b) = (Self.n1, Self.n3)
+    let a = Self.n1
+    let b = Self.n3
     #expect(
       schedule.steps.map(\.action) == [
         .electionTimeout(a),

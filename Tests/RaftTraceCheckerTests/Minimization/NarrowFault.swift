@@ -25,7 +25,8 @@ struct NarrowFault: CustomStringConvertible, Sendable {
   }
 
   var model: RaftModel {
-    let (all, voters) = (ServerSet(first: voterCount + learnerCount), ServerSet(first: voterCount))
+    let all = ServerSet(first: voterCount + learnerCount)
+    let voters = ServerSet(first: voterCount)
     let membership = Membership(voters: voters, learners: all.subtracting(voters))
     return model(from: ClusterState(serverCount: all.count, membership: membership))
   }

@@ -25,7 +25,9 @@ import TraceFormat
     return reduction.current.map(\.action)
   }
 
-  static let (a, b, c) = (ServerID(0), ServerID(1), ServerID(2))
+  static let a = ServerID(0)
+  static let b = ServerID(1)
+  static let c = ServerID(2)
 
   @Test func stepsOfAServerAreAdjacent() throws {
     let mixed: [Action] = [

@@ -62,7 +62,8 @@ import Testing
   }
 
   @Test func deltaDebuggingAgreesWithAPlainTwinAndAsksLess() throws {
-    var (calls, plainCalls) = (0, 0)
+    var calls = 0
+    var plainCalls = 0
     for seed in 0..<60 as Range<UInt64> {
       var random = SeededRandom(seed: seed)
       let needed = Self.needed(&random, below: 120)
@@ -79,7 +80,8 @@ import Testing
 
   /// Elements come in chains of eight of which each needs the one before, as where a disabled step fails a candidate.
   @Test(.long) func countersAskLessThanDeltaDebuggingWhereElementsDependOnEachOther() throws {
-    var (byCounters, byDeltaDebugging) = (0, 0)
+    var byCounters = 0
+    var byDeltaDebugging = 0
     for seed in 0..<10 as Range<UInt64> {
       var random = SeededRandom(seed: seed)
       let needed = Set((0..<467).filter { _ in random.isOnce(in: 20) })

@@ -56,7 +56,11 @@ struct ScheduledRun {
     options.seed = seed
     options.stepMaximum = steps
     options.stopsAtViolation = false
-    if isWild { (options.restart, options.partition, options.timeout) = (0.02, 0.02, 0.01) }
+    if isWild {
+      options.restart = 0.02
+      options.partition = 0.02
+      options.timeout = 0.01
+    }
     var simulator = Simulator(model, options)
     var story = BehaviorTrace(of: model, symbols: symbols)
     story.begin(simulator.state)

@@ -94,8 +94,10 @@ struct ClientPropertyTests {
 
   @Test("A client that retries with the same number gets the result of the first request")
   func repeatedRequests() throws {
-    let (write, done) = ("clientCalled a write 1", "clientReturned a write 1")
-    let (other, otherDone) = ("clientCalled b write 2", "clientReturned b write 2")
+    let write = "clientCalled a write 1"
+    let done = "clientReturned a write 1"
+    let other = "clientCalled b write 2"
+    let otherDone = "clientReturned b write 2"
     let open = server(true, write, "clientCalled c read 1", "clientReturned c read 1", write, done)
     expectHeld(.linearizability, try check(open))
     let answered = server(

@@ -29,8 +29,11 @@ struct LeaderCompletenessTests {
     var trace = TraceBuilder()
     trace.commit("n2", 147, term: 2)
     trace.add("n3", .roleChanged(.leader)) {
-      ($0.moment, $0.role, $0.currentTerm) = (.before, .known(.candidate), .known(Term(4)))
-      ($0.lastLogIndex, $0.lastLogTerm) = (.known(LogIndex(last)), .known(Term(2)))
+      $0.moment = .before
+      $0.role = .known(.candidate)
+      $0.currentTerm = .known(Term(4))
+      $0.lastLogIndex = .known(LogIndex(last))
+      $0.lastLogTerm = .known(Term(2))
     }
     expectViolations(last < 147 ? [.leaderCompleteness] : [], trace)
   }

@@ -45,7 +45,10 @@ struct OldTermVoteTests {
 
   @Test("A new server under a reused name has no old votes")
   func reusedName() {
-    var trace = TraceBuilder { ($0.reusesIdentities, $0.durability) = (true, .atOnce) }
+    var trace = TraceBuilder {
+      $0.reusesIdentities = true
+      $0.durability = .atOnce
+    }
     for term in UInt64(1)...2 { trace.grant("n3", to: "n2", term: term) }
     trace.start("n3", term: 0)
     for term in UInt64(1)...2 { trace.grant("n3", to: "n1", term: term) }

@@ -27,7 +27,10 @@ struct DeviationTests {
       story.campaign("n1", term: isHarmless ? 3 : 1)
     },
     Forms(description: "requestShowsOwnLog", dialect: .comparesCommittableLogs) { story, isHarmless in
-      story.start("n1") { ($0.term, $0.last) = (1, (2, 1)) }
+      story.start("n1") {
+        $0.term = 1
+        $0.last = (2, 1)
+      }
       story.campaign("n1")
       story.send("n1", to: "n2", term: 2, .askForVote(isHarmless ? 1 : 3, 1))
     },
@@ -38,7 +41,10 @@ struct DeviationTests {
       story.send("n1", to: "n2", term: isHarmless ? 1 : 3, .askForVote())
     },
     Forms(description: "truncateOnlyOnConflict") { story, isHarmless in
-      story.start("n1") { ($0.term, $0.last) = (2, (1, 1)) }
+      story.start("n1") {
+        $0.term = 2
+        $0.last = (1, 1)
+      }
       story.get("n1", from: "n2", term: 2, .entries(after: 1, isHarmless ? 2 : 1))
       story.emit("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     },
@@ -54,14 +60,19 @@ struct DeviationTests {
     Forms(description: "restartKeepsTerm", dialect: .untracedMessages) { story, isHarmless in
       story.start("n1") { $0.term = 2 }
       story.campaign("n1")
-      story.start("n1") { ($0.term, $0.role, $0.vote) = (isHarmless ? 7 : 1, .follower, nil) }
+      story.start("n1") {
+        $0.term = isHarmless ? 7 : 1
+        $0.role = .follower
+        $0.vote = nil
+      }
     },
   ]
 
   private func replay(_ story: ServerStory, accepting divergence: Divergence? = nil) throws
     -> ConformanceResult
   {
-    var (checker, dialect) = (TraceChecker(symbols: story.trace.symbols), story.trace.dialect)
+    var checker = TraceChecker(symbols: story.trace.symbols)
+    var dialect = story.trace.dialect
     dialect.durability = .atOnce
     if let divergence { dialect.divergences[divergence] = true }
     for event in story.trace.events { checker.consider(event, dialect: dialect) }
@@ -75,7 +86,8 @@ struct DeviationTests {
   @Test(
     "Only the harmless form of a rule is a deviation, and its dialect parameter accepts it", arguments: forms)
   func bothForms(_ forms: Forms) throws {
-    var (harmless, harmful) = (ServerStory(), ServerStory())
+    var harmless = ServerStory()
+    var harmful = ServerStory()
     forms.write(&harmless, true)
     forms.write(&harmful, false)
     let result = try replay(harmless)
@@ -114,7 +126,10 @@ struct DeviationTests {
   @Test("A learner may campaign, but its own vote does not elect it")
   func learner() throws {
     var story = ServerStory()
-    story.start("n3") { ($0.voters, $0.learners) = (["n1"], ["n3"]) }
+    story.start("n3") {
+      $0.voters = ["n1"]
+      $0.learners = ["n3"]
+    }
     story.campaign("n3")
     story.lead("n3")
     let result = try replay(story)

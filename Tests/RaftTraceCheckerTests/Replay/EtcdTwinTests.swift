@@ -14,7 +14,7 @@ struct EtcdTwinTests {
     for seed in ReplayAlarmTests.seeds {
       let twin = Self.twin(of: features.model, seed)
       let result = twin.check().conformance
-      #expect(result?.facts ?? 0 > 0)
+      #expect((result?.facts ?? 0) > 0)
       guard let first = result?.departures.first else { continue }
       let name = "\(features), seed \(seed)"
       if let folder = ProcessInfo.processInfo.environment["ALARMS"] {

@@ -22,7 +22,10 @@ struct FormerTermTests {
 
   /// n1 replicates entry 1 in term 1, and n2 entry 2 in term 2, without announcing a commit.
   private func deposed(isWhole: Bool = true) -> TraceBuilder {
-    var trace = TraceBuilder { ($0.showsMessages, $0.coverage) = (true, isWhole ? .whole : .unknown) }
+    var trace = TraceBuilder {
+      $0.showsMessages = true
+      $0.coverage = isWhole ? .whole : .unknown
+    }
     let members = trace.symbols.configuration(Configuration(voters: ["n1", "n2", "n3"].map(trace.id)))
     for server in ["n1", "n2", "n3"] { trace.add(server, .start) { $0.configuration = .known(members) } }
     trace.lead("n1", with: "n2", term: 1)

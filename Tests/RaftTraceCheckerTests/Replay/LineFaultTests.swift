@@ -31,7 +31,8 @@ struct LineFaultTests {
 
   @Test("by field", .long, arguments: TestScale.sample(LineFault.allCases))
   func share(_ fault: LineFault) throws {
-    var (refuted, count) = (0, 0)
+    var refuted = 0
+    var count = 0
     for seed in Self.seeds {
       for features in Features.all.prefix(8) {
         let run = ReplayedRun(try SimulatedRun(features, seed: seed, steps: 250))

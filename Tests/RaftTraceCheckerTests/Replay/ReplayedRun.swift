@@ -121,7 +121,7 @@ func expectConforms(
   _ run: ReplayedRun, _ name: String, hasFacts: Bool = true, at location: SourceLocation = #_sourceLocation
 ) {
   let result = run.conformance()
-  if hasFacts { #expect(result?.facts ?? 0 > 0, "\(name)", sourceLocation: location) }
+  if hasFacts { #expect((result?.facts ?? 0) > 0, "\(name)", sourceLocation: location) }
   guard let first = result?.departures.first else { return }
   if let folder = ProcessInfo.processInfo.environment["ALARMS"] {
     let file =

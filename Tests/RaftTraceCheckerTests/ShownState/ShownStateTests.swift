@@ -74,10 +74,14 @@ struct ShownStateTests {
     let state = Self.state {
       $0.role("a", .leader, term: 2)
       $0.add("a", .observed) {
-        ($0.lastLogIndex, $0.lastLogTerm) = (.known(LogIndex(3)), .known(Term(2)))
+        $0.lastLogIndex = .known(LogIndex(3))
+        $0.lastLogTerm = .known(Term(2))
         $0.votedFor = .known(ServerID(0))
       }
-      $0.add("a", .observed) { ($0.currentTerm, $0.lastLogIndex) = (.known(Term(5)), .known(LogIndex(7))) }
+      $0.add("a", .observed) {
+        $0.currentTerm = .known(Term(5))
+        $0.lastLogIndex = .known(LogIndex(7))
+      }
     }
     #expect(state.term == .exactly(Term(5)) && state.lastLogIndex == .exactly(LogIndex(7)))
     #expect(state.role == .unknown && state.leader == .unknown && state.votedFor == .unknown)
@@ -181,11 +185,16 @@ struct ShownStateTests {
     arguments: 1...6)
   func simulation(seed: Int) {
     var bounds = Bounds()
-    (bounds.termMaximum, bounds.logLengthMaximum, bounds.restartMaximum) = (50, 12, 50)
+    bounds.termMaximum = 50
+    bounds.logLengthMaximum = 12
+    bounds.restartMaximum = 50
     bounds.messageMaximum = 12
     let model = RaftModel(rules: Raft(options: ModelOptions()), bounds: bounds, serverCount: 3)
     var options = SimulationOptions()
-    (options.seed, options.stepMaximum, options.restart, options.timeout) = (UInt64(seed), 600, 0.01, 0.02)
+    options.seed = UInt64(seed)
+    options.stepMaximum = 600
+    options.restart = 0.01
+    options.timeout = 0.02
     var simulator = Simulator(model, options)
     let symbols = TraceSymbols()
     var trace = BehaviorTrace(of: model, symbols: symbols)
@@ -193,7 +202,8 @@ struct ShownStateTests {
     var random = SeededRandom(seed: UInt64(seed))
     var logs = Array(repeating: CarriedLog(), count: 3)
     var states = Array(repeating: ShownState(), count: 3)
-    var (line, exactTerms): (UInt32, Int) = (0, 0)
+    var line: UInt32 = 0
+    var exactTerms = 0
     while let step = simulator.next() {
       trace.record(step)
       var last: (server: ServerID, isKept: Bool)?
@@ -210,7 +220,8 @@ struct ShownStateTests {
       }
       trace.events = []
       guard let last, last.isKept else { continue }
-      let (shown, real) = (states[Int(last.server.rawValue)], step.after[last.server])
+      let shown = states[Int(last.server.rawValue)]
+      let real = step.after[last.server]
       #expect(shown.term.agrees(with: .exactly(real.currentTerm)), "line \(line)")
       #expect(shown.role.agrees(with: .known(real.role)), "line \(line)")
       #expect(shown.votedFor.agrees(with: .known(real.votedFor)), "line \(line)")

@@ -23,7 +23,8 @@ struct BehaviorSketch {
     for words in text.split(separator: "\n").map({ $0.split(separator: " ").map(String.init) }) {
       var i = 0
       for word in words.dropFirst() {
-        let (sign, value) = (word[word.startIndex], String(word.dropFirst()))
+        let sign = word[word.startIndex]
+        let value = String(word.dropFirst())
         if let place = Self.names.firstIndex(of: word) {
           i = place
         } else if let role = Self.roles[sign] {
@@ -50,7 +51,8 @@ struct BehaviorSketch {
   }
 
   private func text(ofState i: Int, _ form: Form) -> String {
-    let (action, servers) = (states[i].action, states[i].servers.map { variables($0, form) })
+    let action = states[i].action
+    let servers = states[i].servers.map { variables($0, form) }
     let columns = servers[0].indices.map { k in
       (servers[0][k].name, zip(Self.names, servers.map { $0[k].value }))
     }

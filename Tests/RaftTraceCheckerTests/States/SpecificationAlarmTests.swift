@@ -66,7 +66,8 @@ struct SpecificationAlarmTests {
 
   @Test("Servers may be records")
   func records() throws {
-    let (a, b) = ("[host |-> h1, disk |-> 0]", "[host |-> h2, disk |-> 0]")
+    let a = "[host |-> h1, disk |-> 0]"
+    let b = "[host |-> h2, disk |-> 0]"
     let report = try check([
       [
         ("currentTerm", "(\(a) :> 1 @@ \(b) :> 1)"), ("state", "(\(a) :> Follower @@ \(b) :> Leader)"),

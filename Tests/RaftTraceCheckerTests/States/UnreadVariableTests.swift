@@ -42,7 +42,8 @@ struct UnreadVariableTests {
       } else {
         var random = SeededRandom(seed: seed + 100 * attempt)
         let model = RaftModel.random(using: &random)
-        var (walk, behavior) = (WeightedWalk(model, seed: seed), Behavior(initialState: model.initialState))
+        var walk = WeightedWalk(model, seed: seed)
+        var behavior = Behavior(initialState: model.initialState)
         while behavior.steps.count < 50, let step = walk.next() { behavior.append(step.action, step.after) }
         states = ModelStates(serverCount: model.initialState.serverCount).states(behavior)
       }

@@ -9,7 +9,8 @@ struct ClockAnswerTests {
   private func replicating(then more: (inout TraceBuilder) -> Void = { _ in }) -> StatisticsTrace {
     var trace = StatisticsTrace { trace in
       var request = AppendEntriesRequest()
-      (request.prevLogIndex, request.entries.count) = (.known(LogIndex(4)), .known(1))
+      request.prevLogIndex = .known(LogIndex(4))
+      request.entries.count = .known(1)
       var response = AppendEntriesResponse()
       response.matchIndex = .known(LogIndex(5))
       trace.role("n1", .leader, term: 1)

@@ -125,7 +125,8 @@ struct PatternAnswerTests {
       let own = trace.id("n1")
       for term in UInt64(3)...5 {
         trace.refuse("n1", "n2", term: term, last: (10, 2)) {
-          ($0.lastLogIndex, $0.lastLogTerm) = (.known(LogIndex(10 + growth * term)), .known(Term(2)))
+          $0.lastLogIndex = .known(LogIndex(10 + growth * term))
+          $0.lastLogTerm = .known(Term(2))
           $0.votedFor = .known(own)
         }
       }
@@ -181,11 +182,13 @@ struct PatternAnswerTests {
     let trace = StatisticsTrace { trace in
       for request in 0..<writes {
         var write = ClientOperation(client: trace.symbols.name("c"), request: UInt64(request))
-        (write.action, write.outcome) = (.known(.write), .known(.succeeded))
+        write.action = .known(.write)
+        write.outcome = .known(.succeeded)
         trace.add("n1", .clientReturned(write))
       }
       trace.refuse("n1", "n2", term: 2, last: (3, 1)) {
-        ($0.lastLogIndex, $0.lastLogTerm) = (.known(LogIndex(6)), .known(Term(1)))
+        $0.lastLogIndex = .known(LogIndex(6))
+        $0.lastLogTerm = .known(Term(1))
       }
       trace.receive("n2", from: "n3", term: 2, StatisticsTrace.vote)
       trace.role("n2", .leader, term: 2)

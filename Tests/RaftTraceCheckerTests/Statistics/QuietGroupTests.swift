@@ -31,7 +31,8 @@ struct QuietGroupTests {
       guard let length = groups.first(where: { $0.id == alike[0].group })?.length else { continue }
       groups += (1...8).map { (length: length, id: symbols.group("a\(length)-\($0)")) }
     }
-    let (full, short) = (report(describesQuietGroups: true), report(describesQuietGroups: false))
+    let full = report(describesQuietGroups: true)
+    let short = report(describesQuietGroups: false)
     #expect(short.map(\.group) == full.map(\.group))
     for (a, b) in zip(short, full) {
       #expect(a.warnings.map(\.kind) == b.warnings.map(\.kind), "\(symbols[a.group])")
@@ -74,7 +75,8 @@ struct QuietGroupTests {
     let folder = "samples/\(sample)"
     let names = PackageFile.names(in: folder) { $0.hasSuffix(".log") }
     let trace = try TestTrace(paths: names.map { "\(PackageFile.root)/\(folder)/\($0)" })
-    let (events, dialect) = (trace.lines.map(\.event), trace.lines[0].dialect)
+    let events = trace.lines.map(\.event)
+    let dialect = trace.lines[0].dialect
     // A report of a problem makes a group eventful at once, so the elections are also tried without them.
     let elections = events.filter { if case .troubleReported = $0.kind { false } else { true } }
     #expect(compare(events, dialect, trace.symbols) + compare(elections, dialect, trace.symbols) > 0)

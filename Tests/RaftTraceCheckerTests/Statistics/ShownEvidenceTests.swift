@@ -147,7 +147,8 @@ struct ShownEvidenceTests {
   func ownName() {
     func leaders(showsChanges: Bool) -> Int {
       StatisticsTrace { trace in
-        let (own, name) = ("file:a.log", trace.id("10.0.0.2:8300"))
+        let own = "file:a.log"
+        let name = trace.id("10.0.0.2:8300")
         trace.refuse(own, "n5", term: 3) {
           $0.moment = .before
           $0.leader = .known(name)

@@ -126,7 +126,8 @@ struct TransformationTests {
     "Other names of servers change no status and no witness", arguments: TestScale.sample(TraceSource.all))
   func names(_ source: TraceSource) throws {
     let (plain, renamed) = try Renaming.twins(of: source.read())
-    let (expected, report) = (plain.check(), renamed.check())
+    let expected = plain.check()
+    let report = renamed.check()
     #expect(statuses(report) == statuses(expected))
     #expect(report.properties.map(\.facts) == expected.properties.map(\.facts))
     let witnesses = expected.violations.map { violation in

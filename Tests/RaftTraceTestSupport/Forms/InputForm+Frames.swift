@@ -44,13 +44,17 @@ private struct LogRecord {
 
   init?(_ line: String) {
     if let match = line.wholeMatch(of: #/(\S+) \[(\w+)\] +raft: (.*)/#) {
-      (time, level, message) = (String(match.1), match.2.lowercased(), String(match.3))
+      time = String(match.1)
+      level = match.2.lowercased()
+      message = String(match.3)
       return
     }
     let all = line.matches(of: #/"([\w-]+)":"([^"]*)"/#).map { (key: $0.1, value: $0.2) }
     func value(_ key: String) -> String? { all.first { $0.key == key }.map { String($0.value) } }
     guard let time = value("ts"), let level = value("level"), let message = value("msg") else { return nil }
-    (self.time, self.level, self.message) = (time, level, message)
+    self.time = time
+    self.level = level
+    self.message = message
     fields = all.filter { !["ts", "level", "msg", "caller", "logger"].contains($0.key) }
   }
 

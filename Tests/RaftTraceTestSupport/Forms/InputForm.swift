@@ -38,8 +38,12 @@ public struct InputForm: Sendable, CustomStringConvertible {
     logs change: @escaping @Sendable ([LogText]) -> [LogText]
   ) {
     precondition(stage <= .paste, "later stages change stored files")
-    (description, self.stage, self.change) = (name, stage, .text(change))
-    (self.kinds, self.excludedStages, self.citesLines) = (kinds, excludedStages, citesLines)
+    description = name
+    self.stage = stage
+    self.change = .text(change)
+    self.kinds = kinds
+    self.excludedStages = excludedStages
+    self.citesLines = citesLines
   }
 
   /// A form that changes the stored files, at a stage from `lineEnds` on.
@@ -47,7 +51,9 @@ public struct InputForm: Sendable, CustomStringConvertible {
     _ name: String, _ stage: Stage, files change: @escaping @Sendable ([StoredFile]) -> [StoredFile]
   ) {
     precondition(stage > .paste, "earlier stages change lines")
-    (description, self.stage, self.change) = (name, stage, .stored(change))
+    description = name
+    self.stage = stage
+    self.change = .stored(change)
   }
 
   /// Chooses a form for about half of the stages.

@@ -135,5 +135,10 @@ public struct ModelClusterError: Error, CustomStringConvertible {
   public init(_ description: String) { self.description = description }
 }
 
-public let (n1, n2, n3) = (ServerID(0), ServerID(1), ServerID(2))
-public let (n4, n5, n6, n7) = (ServerID(3), ServerID(4), ServerID(5), ServerID(6))
+public let n1 = ServerID(0)
+public let n2 = ServerID(1)
+public let n3 = ServerID(2)
+public let n4 = ServerID(3)
+public let n5 = ServerID(4)
+public let n6 = ServerID(5)
+public let n7 = ServerID(6)

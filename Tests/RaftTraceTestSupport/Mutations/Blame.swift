@@ -52,7 +52,8 @@ public struct Blame: Sendable {
       case .native(let mask): Self.blamed(trace.events, ends, mask, symbols)
       case .etcd: Self.blamedInEtcd(trace.events, ends, symbols)
       }
-    (blamedStep, refutation) = (blamed?.step, blamed?.result.departures.first)
+    blamedStep = blamed?.step
+    refutation = blamed?.result.departures.first
     isDeviation = blamed?.result.refutationCount == 0
   }
 

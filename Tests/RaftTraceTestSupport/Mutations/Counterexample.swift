@@ -85,7 +85,8 @@ public struct Direction: Sendable {
   private static func steps(_ line: String) -> [String] {
     let words = line.split(separator: " ").map(String.init)
     guard words.count == 4 else { return [line] }
-    let (a, b) = (words[1], words[3])
+    let a = words[1]
+    let b = words[3]
     let store = ["\(a) sends entries to \(b)", "\(b) receives appendEntriesRequest of \(a)"]
     return switch words[0] {
     case "elect":

@@ -63,13 +63,16 @@ public struct EtcdLogs {
   }
 
   private func messages(of event: TraceEvent, countsVote: Bool) -> [String] {
-    let (own, state) = (id(event.server), event.observation)
+    let own = id(event.server)
+    let state = event.observation
     let term = state.currentTerm.value ?? .zero
-    let (lastTerm, lastIndex) = (state.lastLogTerm.value ?? .zero, state.lastLogIndex.value ?? .zero)
+    let lastTerm = state.lastLogTerm.value ?? .zero
+    let lastIndex = state.lastLogIndex.value ?? .zero
     let log = "logterm: \(lastTerm), index: \(lastIndex)"
     switch event.kind {
     case .start:
-      let (commit, applied) = (state.commitIndex.value ?? .zero, state.lastApplied.value ?? .zero)
+      let commit = state.commitIndex.value ?? .zero
+      let applied = state.lastApplied.value ?? .zero
       return switched(own, to: state.configuration.value) + [
         "\(own) became follower at term \(term)",
         "newRaft \(own) [peers: [], term: \(term), commit: \(commit), applied: \(applied), lastindex: \(lastIndex), lastterm: \(lastTerm)]",
@@ -119,7 +122,8 @@ extension Step {
     guard let packet = action.received, packet.kind == .requestVoteResponse, packet.voteGranted else {
       return false
     }
-    let (old, new) = (before[packet.destination], after[packet.destination])
+    let old = before[packet.destination]
+    let new = after[packet.destination]
     return old.role == .candidate && (new.role == .leader || new.votesGranted.contains(packet.source))
       && old.currentTerm == new.currentTerm
   }

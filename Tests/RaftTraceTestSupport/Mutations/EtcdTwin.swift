@@ -51,7 +51,8 @@ public struct EtcdTwin {
   }
 
   private mutating func write(_ event: TraceEvent) {
-    let (server, now) = (event.server, event.observation)
+    let server = event.server
+    let now = event.observation
     switch event.kind {
     case .start: start(server, now)
     case .roleChanged(let role): change(server, to: role, now)

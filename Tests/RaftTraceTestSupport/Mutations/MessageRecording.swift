@@ -22,7 +22,9 @@ public struct MessageRecording {
   public init(_ steps: [Step], of model: RaftModel, showsState: Bool = false, followsGuide: Bool = false) {
     self.followsGuide = followsGuide
     var trace = BehaviorTrace(of: model, symbols: symbols)
-    (dialect.showsMessages, dialect.coverage, dialect.isOrdered) = (true, .whole, true)
+    dialect.showsMessages = true
+    dialect.coverage = .whole
+    dialect.isOrdered = true
     for i in model.initialState.allServers {
       trace.begin(model.initialState, servers: [i])
       take(&trace.events, state: showsState ? model.initialState[i] : nil)
@@ -35,7 +37,11 @@ public struct MessageRecording {
   }
 
   /// A recording to which `take` adds the steps.
-  init() { (dialect.showsMessages, dialect.coverage, dialect.isOrdered) = (true, .whole, true) }
+  init() {
+    dialect.showsMessages = true
+    dialect.coverage = .whole
+    dialect.isOrdered = true
+  }
 
   /// Moves the events of one step into the recording, without what a recorder does not see.
   mutating func take(_ step: inout [TraceEvent], state: ServerState?) {
@@ -93,7 +99,8 @@ public struct MessageRecording {
   public mutating func blurOrder(using random: inout SeededRandom) {
     for _ in 0..<3 * events.count where events.count > 1 {
       let i = Int.random(in: 0..<events.count - 1, using: &random)
-      let (first, second) = (events[i], events[i + 1])
+      let first = events[i]
+      let second = events[i + 1]
       guard let earlier = first.message, let later = second.message, earlier != later else { continue }
       if first.server != second.server || first.kind.name == .messageSent { events.swapAt(i, i + 1) }
     }

@@ -47,7 +47,8 @@ enum ScenarioText {
 
   /// What a step changed in a server: the new words, and those that are gone with a `-`.
   static func changes(from before: ServerState, to after: ServerState, of cluster: ServerSet) -> [String] {
-    let (old, new) = (words(before), words(after))
+    let old = words(before)
+    let new = words(after)
     let gone = old.map(name).filter { name in
       !new.contains { self.name(of: $0) == name } && name.contains("=")
     }

@@ -19,7 +19,8 @@ extension SimulatedCluster {
 
   mutating func receive(_ message: Message) {
     guard let destination = message.destination.value, let term = message.term.value?.rawValue else { return }
-    let (i, source) = (recording.number(destination), recording.number(message.source))
+    let i = recording.number(destination)
+    let source = recording.number(message.source)
     record(i, .messageReceived(message))
     if term > servers[i].state.term { enter(term, i) }
     switch message.body {

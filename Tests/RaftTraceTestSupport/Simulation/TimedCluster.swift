@@ -75,7 +75,9 @@ public struct TimedCluster {
     servers count: Int = 3, duration: Int, bug: Bug? = nil, faults: [Int: Fault] = [:], lossPercent: Int = 0,
     skew: Int = 0, seed: UInt64
   ) {
-    (self.bug, self.lossPercent, self.skew) = (bug, lossPercent, skew)
+    self.bug = bug
+    self.lossPercent = lossPercent
+    self.skew = skew
     random = SeededRandom(seed: seed)
     servers = Array(repeating: Server(), count: count)
     for i in servers.indices { start(i) }
@@ -114,7 +116,9 @@ public struct TimedCluster {
   }
 
   private mutating func start(_ i: Int) {
-    (servers[i].role, servers[i].commit, servers[i].downUntil) = ("follower", 0, nil)
+    servers[i].role = "follower"
+    servers[i].commit = 0
+    servers[i].downUntil = nil
     resetTimer(i)
     let voters = servers.indices.map { #""n\#($0 + 1)""# }.joined(separator: ",")
     log(i, "start", state: #","configuration":{"voters":[\#(voters)]}"#)
@@ -130,7 +134,9 @@ public struct TimedCluster {
     guard now >= servers[i].deadline else { return }
     guard servers[i].role != "leader" else { return replicate(i) }
     servers[i].term += 1
-    (servers[i].role, servers[i].votedFor, servers[i].votes) = ("candidate", i, [i])
+    servers[i].role = "candidate"
+    servers[i].votedFor = i
+    servers[i].votes = [i]
     resetTimer(i)
     log(i, "roleChanged", #","role":"candidate""#)
     let request = Body.requestVote(lastIndex: servers[i].log.count, lastTerm: servers[i].log.last ?? 0)
@@ -145,7 +151,8 @@ public struct TimedCluster {
       i, "entriesAppended",
       #","entries":\#(Self.entries([servers[i].term], after: servers[i].log.count - 1))"#)
     for j in servers.indices where j != i {
-      let (previous, log) = (servers[i].next[j] - 1, servers[i].log)
+      let previous = servers[i].next[j] - 1
+      let log = servers[i].log
       let request = Body.append(
         previous: previous, previousTerm: previous == 0 ? 0 : log[previous - 1],
         entries: Array(log[previous...].prefix(30)), commit: servers[i].commit)
@@ -154,18 +161,21 @@ public struct TimedCluster {
   }
 
   private mutating func receive(_ packet: Packet) {
-    let (i, j) = (packet.to, packet.from)
+    let i = packet.to
+    let j = packet.from
     log(i, "messageReceived", #","message":\#(Self.json(packet))"#, moment: "before")
     if packet.term > servers[i].term {
       if servers[i].role == "leader" { resetTimer(i) }
-      (servers[i].term, servers[i].votedFor, servers[i].role) = (packet.term, nil, "follower")
+      servers[i].term = packet.term
+      servers[i].votedFor = nil
+      servers[i].role = "follower"
       log(i, "roleChanged", #","role":"follower""#)
     }
     let isCurrent = packet.term == servers[i].term
     switch packet.body {
     case .requestVote(let index, let term):
       let isGranted =
-        isCurrent && servers[i].votedFor ?? j == j
+        isCurrent && servers[i].votedFor.mayEqual(j)
         && (term, index) >= (servers[i].log.last ?? 0, servers[i].log.count)
       if isGranted {
         servers[i].votedFor = j
@@ -252,7 +262,8 @@ public struct TimedCluster {
     _ i: Int, _ event: String, _ fields: String = "", moment: String = "after", state extra: String = "",
     showsState: Bool = true
   ) {
-    let (server, time) = (servers[i], now + i * skew)
+    let server = servers[i]
+    let time = now + i * skew
     let state =
       #","\#(moment)":{"currentTerm":\#(server.term),"role":"\#(server.role)","lastLogIndex":\#(server.log.count),"#
       + #""lastLogTerm":\#(server.log.last ?? 0),"commitIndex":\#(server.commit)\#(extra)}"#

@@ -39,7 +39,9 @@ package struct TimedModelRun {
 
   package init(_ rules: any RaftRules, servers: Int = 3, faults: Faults, seed: UInt64) {
     model = RaftModel(rules: rules, serverCount: servers)
-    (mutation, state, random) = (rules as? any ProgressMutation, model.initialState, SeededRandom(seed: seed))
+    mutation = rules as? any ProgressMutation
+    state = model.initialState
+    random = SeededRandom(seed: seed)
     trace = BehaviorTrace(of: model, symbols: recording.symbols)
     deadlines = Array(repeating: 0, count: servers)
     trace.begin(state)
@@ -108,7 +110,8 @@ package struct TimedModelRun {
   }
 
   private mutating func deliver(_ delivery: Delivery) {
-    let (packet, i) = (delivery.packet, delivery.packet.destination)
+    let packet = delivery.packet
+    let i = delivery.packet.destination
     guard side.contains(packet.source) == side.contains(i) else { return }
     let before = state[i]
     let replies = take(.receive(packet), rpc: delivery.rpc)

@@ -86,7 +86,9 @@ public struct RaftTLAWalk {
   private mutating func restart(_ i: Int) -> String? {
     let server = servers[i]
     servers[i] = Server(next: Array(repeating: 1, count: count), match: Array(repeating: 0, count: count))
-    (servers[i].term, servers[i].votedFor, servers[i].log) = (server.term, server.votedFor, server.log)
+    servers[i].term = server.term
+    servers[i].votedFor = server.votedFor
+    servers[i].log = server.log
     return "Restart"
   }
 
@@ -170,7 +172,9 @@ public struct RaftTLAWalk {
     let packet = packets[place]
     let i = packet.destination
     if packet.term > servers[i].term {
-      (servers[i].term, servers[i].role, servers[i].votedFor) = (packet.term, "Follower", nil)
+      servers[i].term = packet.term
+      servers[i].role = "Follower"
+      servers[i].votedFor = nil
       return "UpdateTerm"
     }
     switch packet.body {

@@ -105,9 +105,11 @@ struct EtcdWALTests {
     // The frames by which the format is recognized stay.
     for record in 3...log.ends.count {
       let kept = Self.story.filter { Int($0.split(separator: " ")[0])! < record }
-      let (start, end) = (log.ends[record - 2], log.ends[record - 1])
+      let start = log.ends[record - 2]
+      let end = log.ends[record - 1]
       // A frame has eight bytes of length, two of type, the check sum and the data, and then padding.
-      let (checked, padding) = (start + 10, start + 8 + Int(log.bytes[start]))
+      let checked = start + 10
+      let padding = start + 8 + Int(log.bytes[start])
       for place in start..<end {
         var bytes = log.bytes
         bytes[place] ^= bits

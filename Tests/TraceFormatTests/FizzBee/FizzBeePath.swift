@@ -129,7 +129,8 @@ struct FizzBeeReading {
         errors.append(error)
       }
     }
-    (dialect, tally) = (reader.dialect, reader.tally)
+    dialect = reader.dialect
+    tally = reader.tally
   }
 
   init(_ text: String, symbols: TraceSymbols = TraceSymbols()) {

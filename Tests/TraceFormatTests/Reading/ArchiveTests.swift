@@ -153,7 +153,8 @@ import Testing
 
   @Test func `Expansion is limited over all members and layers, and zeros have an allowance`() throws {
     var limits = InputLimits()
-    (limits.expansionAllowance, limits.expansionRatio) = (1 << 20, 10)
+    limits.expansionAllowance = 1 << 20
+    limits.expansionRatio = 10
     func errors(filledWith byte: UInt8) throws -> [String] {
       let members = (0..<3).map {
         StoredFile("\($0)", [UInt8](repeating: byte, count: 1 << 19)).compressed(.zstd)
@@ -185,7 +186,8 @@ import Testing
   @Test(arguments: ["\n", "\r\n", "\r", " \n", "a\n", "{}\n"])
   func `Tiny lines reach the limit of expansion long before their bytes would`(line: String) throws {
     var limits = InputLimits()
-    (limits.expansionAllowance, limits.expansionRatio) = (4 << 20, 0)
+    limits.expansionAllowance = 4 << 20
+    limits.expansionRatio = 0
     func read(_ line: String) throws {
       let bytes = Array(String(repeating: line, count: (1 << 20) / line.utf8.count).utf8)
       let stored = BufferedStream(bytes: ArchiveWriter.compress(bytes, .zstd), name: "t")
@@ -197,7 +199,8 @@ import Testing
 
   @Test func `A file is refused before its lines are delivered if it will exceed the limit`() throws {
     var limits = InputLimits()
-    (limits.expansionAllowance, limits.expansionRatio) = (64 << 20, 0)
+    limits.expansionAllowance = 64 << 20
+    limits.expansionRatio = 0
     let stored = ArchiveWriter.compress([UInt8](repeating: 0x0a, count: 4 << 20), .zstd)
     let expansion = Expansion(of: "t", limits: limits)
     expansion.reopen = { BufferedStream(bytes: stored, name: "t") }

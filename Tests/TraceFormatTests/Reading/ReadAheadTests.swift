@@ -24,9 +24,8 @@ struct ReadAheadTests {
   @Test("A truncated file gives the same bytes and the same error as from memory")
   func truncated() throws {
     let cut = Array(Self.compressed.prefix(Self.compressed.count * 3 / 4))
-    let (outcome, expected) = (
-      try outcome(cut, bufferLength: 1 << 16), ReadingOutcome(ByteSource(bytes: cut))
-    )
+    let outcome = try outcome(cut, bufferLength: 1 << 16)
+    let expected = ReadingOutcome(ByteSource(bytes: cut))
     #expect(expected.bytes.count > 2 << 20 && expected.error != nil)
     #expect(outcome.holds(expected.bytes))
     #expect(outcome.error == expected.error)

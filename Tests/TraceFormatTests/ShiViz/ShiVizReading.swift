@@ -23,7 +23,8 @@ struct ShiVizReading {
         isOpen = error.linesBehindAreReadable
       }
     }
-    (dialect, tally) = (reader.dialect, reader.tally)
+    dialect = reader.dialect
+    tally = reader.tally
   }
 
   init(_ text: String) { self.init(Array(text.utf8)) }

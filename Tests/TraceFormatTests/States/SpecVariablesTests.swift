@@ -9,7 +9,8 @@ struct SpecVariablesTests {
   private static let base = [
     "currentTerm": "1; 1", "state": "Leader; Follower", "commitIndex": "2; 2",
   ]
-  private static let (x, y) = ("[term |-> 1, value |-> x]", "[term |-> 1, value |-> y]")
+  private static let x = "[term |-> 1, value |-> x]"
+  private static let y = "[term |-> 1, value |-> y]"
 
   /// Interprets states of the servers a and b, each given by its changes; `;` separates the two servers' values.
   private func read(
@@ -129,7 +130,8 @@ struct SpecVariablesTests {
 
   @Test("An unknown word that may mean a leader is missing")
   func unknownRole() throws {
-    let (before, after) = (["state": "Candidate; Follower"], ["state": "Chief; Follower"])
+    let before = ["state": "Candidate; Follower"]
+    let after = ["state": "Chief; Follower"]
     let yaml = try #require(try read(before, after).behavior.mappingDraft).replacing("ROLE", with: "leader")
     #expect(try read(before, after, yaml: yaml).steps == ["a:2 roleChanged leader"])
   }
@@ -147,7 +149,8 @@ struct SpecVariablesTests {
 
   @Test("A commit point commits nothing in a log that has another entry there")
   func commitPoint() throws {
-    let (none, point) = ("[term |-> 0, index |-> 0]", "[term |-> 2, index |-> 1]")
+    let none = "[term |-> 0, index |-> 0]"
+    let point = "[term |-> 2, index |-> 1]"
     let steps = try read(
       ["currentTerm": "2; 2", "log": "<<2>>; <<1>>", "commitIndex": "\(none); \(none)"],
       ["commitIndex": "\(point); \(point)"]

@@ -51,7 +51,8 @@ struct StateComparisonTests {
     }
 
     func applying(_ difference: StateDifference, along path: ArraySlice<String>) -> Shown {
-      let (old, new) = (difference.old.map(Shown.init), difference.new.map(Shown.init))
+      let old = difference.old.map(Shown.init)
+      let new = difference.new.map(Shown.init)
       if let selector = path.first {
         let key = Shown(
           selector.hasPrefix("[")
@@ -140,7 +141,8 @@ struct StateComparisonTests {
   @Test(arguments: TestScale.sample([StateSyntax.tlc, .itf]))
   func ofRandomValues(syntax: StateSyntax) throws {
     for seed in 1...10 as ClosedRange<UInt64> {
-      var (random, variables) = (SeededRandom(seed: seed), [String: SpecValue]())
+      var random = SeededRandom(seed: seed)
+      var variables = [String: SpecValue]()
       let states = (1...25).map { _ in
         for name in ["alpha", "beta"] { variables[name] = value(depth: 3, like: variables[name], &random) }
         return SpecState(variables: variables, position: SourcePosition(file: FileID(0), line: 1))

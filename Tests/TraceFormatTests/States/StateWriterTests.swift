@@ -102,7 +102,10 @@ struct StateWriterTests {
   @Test("A term keeps all its digits", arguments: [1 << 53, 1 << 63, UInt64.max])
   func largeTerm(term: UInt64) throws {
     var trace = TraceBuilder()
-    trace.add("n1", .start) { ($0.currentTerm, $0.role) = (.known(Term(term)), .known(.follower)) }
+    trace.add("n1", .start) {
+      $0.currentTerm = .known(Term(term))
+      $0.role = .known(.follower)
+    }
     #expect(values(states(try itf(trace)), "currentTerm", "n1").last == "\(term)")
     var writer = ITFTraceWriter(symbols: trace.symbols, survey: survey(trace), dialect: trace.dialect)
     writer.write(trace.events)

@@ -12,7 +12,8 @@ import Testing
   private static func read(_ name: String, _ lines: [String], isCut: Bool = false) throws -> (
     events: [TraceEvent], symbols: TraceSymbols
   ) {
-    let (mapping, symbols) = (try #require(LogMappings.mapping(named: name)), TraceSymbols())
+    let mapping = try #require(LogMappings.mapping(named: name))
+    let symbols = TraceSymbols()
     var reader = TextLogFixtures.reader(lines.joined(separator: "\n"), mapping, symbols, isCut: isCut)
     var events: [TraceEvent] = []
     while try reader.read(into: &events) {}

@@ -110,7 +110,8 @@ import Testing
     "A server that lines call by an address and by a name is shown by the name", arguments: [false, true])
   func addresses(isReversed: Bool) {
     let symbols = TraceSymbols()
-    let (name, address) = (symbols.server("n3"), symbols.server("10.0.0.3:8201"))
+    let name = symbols.server("n3")
+    let address = symbols.server("10.0.0.3:8201")
     if isReversed { symbols.unite(name, address) } else { symbols.unite(address, name) }
     #expect(symbols.displayName(name) == "n3" && symbols.displayName(address) == "n3")
   }
@@ -118,7 +119,8 @@ import Testing
   @Test("The shorter of two addresses is shown", arguments: [false, true])
   func shortest(isReversed: Bool) {
     let symbols = TraceSymbols()
-    let (short, long) = (symbols.server("10.0.0.3:9333"), symbols.server("10.0.0.3:9333.19333"))
+    let short = symbols.server("10.0.0.3:9333")
+    let long = symbols.server("10.0.0.3:9333.19333")
     if isReversed { symbols.unite(short, long) } else { symbols.unite(long, short) }
     #expect(symbols.displayName(long) == "10.0.0.3:9333")
   }

@@ -44,7 +44,8 @@ import Testing
     let symbols = TraceSymbols()
     let log = "members [{id:a at:x:1} {id:b at:x:2}]\nmembers [{id:a at:x:2} {id:b at:x:1}]"
     _ = try TextLogFixtures.events(log, TextLogFixtures.mapping(Self.mapping), symbols)
-    let (a, b) = (symbols.server("a"), symbols.server("b"))
+    let a = symbols.server("a")
+    let b = symbols.server("b")
     #expect(symbols.canonical(a) != symbols.canonical(b))
     #expect(symbols.isDoubtful(a) && symbols.isDoubtful(b))
   }

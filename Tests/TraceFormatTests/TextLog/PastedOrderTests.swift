@@ -111,7 +111,8 @@ import Testing
     let early = "2031-04-05 10:00:00 a of x is in 1"
     #expect(
       try parts(early, "2031-04-05 10:00:09 a of x is in 7", "2031-04-05 10:00:01 a of x is in 2") == 2)
-    let (late, restart) = ("2031-04-05 10:00:09 a commits 7", "2031-04-05 10:00:01 a starts at 2")
+    let late = "2031-04-05 10:00:09 a commits 7"
+    let restart = "2031-04-05 10:00:01 a starts at 2"
     #expect(try parts(late, restart, "2031-04-05 10:00:02 a commits 3") == 1)
     #expect(try parts(early, late, "2031-04-05 10:00:01 a commits 2") == 2)
   }

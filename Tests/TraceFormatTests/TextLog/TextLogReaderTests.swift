@@ -119,7 +119,10 @@ import Testing
     lines: Int, events: Int, without: Int, bad: Int, withoutServer: Int = 0, leaderLine: Int? = nil
   ) -> ReadingTally {
     var tally = ReadingTally()
-    (tally.lines, tally.events, tally.linesWithoutEvents, tally.badLines) = (lines, events, without, bad)
+    tally.lines = lines
+    tally.events = events
+    tally.linesWithoutEvents = without
+    tally.badLines = bad
     tally.linesWithoutServer = withoutServer
     tally.skippedLeaderLine = leaderLine
     return tally

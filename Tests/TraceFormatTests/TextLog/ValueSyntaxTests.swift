@@ -16,9 +16,11 @@ import Testing
     """
 
   private static func read(_ message: String) throws -> (candidate: String?, unread: Int) {
-    let (mapping, symbols) = (try TextLogFixtures.mapping(mapping), TraceSymbols())
+    let mapping = try TextLogFixtures.mapping(mapping)
+    let symbols = TraceSymbols()
     let lines = LineReader(ByteSource(bytes: Array("2026-11-23 06:55:54 \(message)\n".utf8)))
-    var (reader, events) = (TextLogReader(lines, mapping: mapping, symbols: symbols), [TraceEvent]())
+    var reader = TextLogReader(lines, mapping: mapping, symbols: symbols)
+    var events = [TraceEvent]()
     while try reader.read(into: &events) {}
     let shown = try TextLogFixtures.lines("2026-11-23 06:55:54 \(message)", mapping).joined(separator: " ")
     let candidate = shown.split(separator: " ").first { $0.hasPrefix("candidate=") }?.dropFirst(10)
@@ -45,7 +47,8 @@ import Testing
   @Test func `A rule that discards all other messages hides no election`() throws {
     let mapping = try TextLogFixtures.mapping(Self.mapping + "\n  - line: \"{_:rest}\"\n")
     func read(_ line: String) throws -> (events: Int, unread: Int) {
-      var (reader, events) = (TextLogFixtures.reader(line + "\n", mapping), [TraceEvent]())
+      var reader = TextLogFixtures.reader(line + "\n", mapping)
+      var events = [TraceEvent]()
       while try reader.read(into: &events) {}
       return (events.count, reader.tally.unreadElectionLines.count)
     }
@@ -57,7 +60,8 @@ import Testing
     let mapping = try TextLogFixtures.mapping(
       Self.mapping + "\n  - line: \"{server} appends at {index} n={count}\"\n    event: entriesAppended\n")
     let log = ["99 n=12", "111 n=1", "112 n=3"].map { "2026-11-23 06:55:54 a appends at \($0)\n" }.joined()
-    var (reader, events) = (TextLogFixtures.reader(log, mapping), [TraceEvent]())
+    var reader = TextLogFixtures.reader(log, mapping)
+    var events = [TraceEvent]()
     while try reader.read(into: &events) {}
     #expect(events.count == 3)
     #expect(reader.tally.cutLines == 0)

@@ -135,7 +135,8 @@ struct StoryboardTruthTests {
   }
 
   private static func entries(of event: TraceEvent) -> [LogPosition] {
-    var (entries, ends): ([LogEntry], [Observed<LogPosition>]) = ([], [event.observation.lastLog])
+    var entries: [LogEntry] = []
+    var ends: [Observed<LogPosition>] = [event.observation.lastLog]
     switch event.kind {
     case .entriesAppended(let batch): entries = batch.entries
     case .applied(let entry): entries = [entry]
@@ -144,7 +145,8 @@ struct StoryboardTruthTests {
     }
     switch event.kind.message?.body {
     case .appendEntriesRequest(let request)?:
-      (entries, ends) = (request.entries.entries, ends + [request.prevLog])
+      entries = request.entries.entries
+      ends = ends + [request.prevLog]
     case .requestVoteRequest(let request)?: ends.append(request.lastLog)
     case .installSnapshotRequest(let request)?:
       entries = [LogEntry(index: request.snapshot.lastIncludedIndex, term: request.snapshot.lastIncludedTerm)]

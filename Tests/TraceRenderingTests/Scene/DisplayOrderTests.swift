@@ -69,7 +69,8 @@ struct DisplayOrderTests {
   @Test("Vector clocks order events of different servers")
   func vectorClocks() {
     var trace = SampleTrace()
-    let (a, b) = (trace.id("n1"), trace.id("n2"))
+    let a = trace.id("n1")
+    let b = trace.id("n2")
     trace.add(
       "n1", .campaignStarted, clock: VectorClock([.init(server: a, count: 1), .init(server: b, count: 1)]),
       seconds: 1)
@@ -80,7 +81,8 @@ struct DisplayOrderTests {
   @Test("A trace that contradicts itself is ordered too, each server's lines in their own order")
   func cycles() {
     var trace = SampleTrace()
-    let (there, back) = (trace.voteRequest("n1", "n2", 1), trace.voteRequest("n2", "n1", 1))
+    let there = trace.voteRequest("n1", "n2", 1)
+    let back = trace.voteRequest("n2", "n1", 1)
     trace.add("n1", .messageReceived(back))
     trace.add("n1", .messageSent(there))
     trace.add("n2", .messageReceived(there))

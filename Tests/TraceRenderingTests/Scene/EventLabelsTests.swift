@@ -28,7 +28,10 @@ struct EventLabelsTests {
 
   /// One event of every kind, and one message of every type.
   private static func kinds(_ trace: SampleTrace) -> [EventKind] {
-    let (n1, n2, term, index) = (trace.id("n1"), trace.id("n2"), Term(4), LogIndex(7))
+    let n1 = trace.id("n1")
+    let n2 = trace.id("n2")
+    let term = Term(4)
+    let index = LogIndex(7)
     let entry = LogEntry(index: index, term: .known(term))
     let snapshot = Snapshot(lastIncludedIndex: index, lastIncludedTerm: .known(term))
     let change = ConfigurationChange(

@@ -20,7 +20,10 @@ struct FoldedGraphTests {
     space: StateSpaceGraph<RestrictedSystem<RaftModel>>, report: ExplorationReport
   ) {
     var bounds = Bounds()
-    (bounds.termMaximum, bounds.logLengthMaximum, bounds.messageMaximum, bounds.restartMaximum) = (1, 0, 3, 0)
+    bounds.termMaximum = 1
+    bounds.logLengthMaximum = 0
+    bounds.messageMaximum = 3
+    bounds.restartMaximum = 0
     let system = RestrictedSystem(RaftModel(rules: rules, bounds: bounds, serverCount: servers)) {
       $0.name == "ElectionSafety"
     }

@@ -101,7 +101,9 @@ enum SampleTraces {
     let second = trace.vote("n2", for: "n3", term: 4)
     trace.add("n3", .messageReceived(trace.voteResponse("n2", "n3", 4)))
     let secondWin = trace.add("n3", .roleChanged(.leader), term: 4)
-    let (n1, n2, n3) = (trace.id("n1"), trace.id("n2"), trace.id("n3"))
+    let n1 = trace.id("n1")
+    let n2 = trace.id("n2")
+    let n3 = trace.id("n3")
     let violation = Violation(
       property: .electionSafety, group: GroupID(0), clash: .twoLeaders(n1, n3, Term(4)),
       witnesses: [

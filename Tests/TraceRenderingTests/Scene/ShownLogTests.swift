@@ -111,11 +111,16 @@ struct ShownLogTests {
     var features = ModelOptions()
     features.hasSnapshots = true
     var bounds = Bounds()
-    (bounds.termMaximum, bounds.logLengthMaximum, bounds.restartMaximum) = (50, 12, 50)
+    bounds.termMaximum = 50
+    bounds.logLengthMaximum = 12
+    bounds.restartMaximum = 50
     bounds.messageMaximum = 12
     let model = RaftModel(rules: Raft(options: features), bounds: bounds, serverCount: 3)
     var options = SimulationOptions()
-    (options.seed, options.stepMaximum, options.restart, options.timeout) = (2, 300, 0.02, 0.02)
+    options.seed = 2
+    options.stepMaximum = 300
+    options.restart = 0.02
+    options.timeout = 0.02
     var simulator = Simulator(model, options)
     var trace = BehaviorTrace(of: model, symbols: TraceSymbols())
     trace.begin(model.initialState)
@@ -126,7 +131,8 @@ struct ShownLogTests {
       for event in trace.events { logs[Int(event.server.rawValue)].follow(event) }
       trace.events = []
       for server in step.after.allServers {
-        let (known, real) = (logs[Int(server.rawValue)], step.after[server].log)
+        let known = logs[Int(server.rawValue)]
+        let real = step.after[server].log
         #expect(known.end == .known(real.lastIndex))
         for index in (0...real.lastIndex.rawValue).map({ LogIndex($0) }) {
           guard let term = known[index].term.value, let entry = real[index] else { continue }

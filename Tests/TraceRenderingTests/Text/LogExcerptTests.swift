@@ -42,7 +42,8 @@ struct LogExcerptTests {
 
   @Test("Files appear in the order of their names, and a synthesized event has no line")
   func files() {
-    let (b, a) = (symbols.file("b.log"), symbols.file("a.log"))
+    let b = symbols.file("b.log")
+    let a = symbols.file("a.log")
     let kept = [
       SourcePosition(file: b, line: 3), SourcePosition(file: a, line: 1), SourcePosition(file: a, line: 0),
     ]

@@ -41,7 +41,8 @@ struct OwnPropertyTests {
       [#"{"format":"raft-trace","version":1}"#]
       + terms.map { #"{"event":"observed","server":"n1","after":{"currentTerm":\#($0)}}"# }
     var options = CheckOptions()
-    (options.catalogue, options.propertyKinds) = (Self.catalogue, only)
+    options.catalogue = Self.catalogue
+    options.propertyKinds = only
     let source = ByteSource(bytes: Array((lines.joined(separator: "\n") + "\n").utf8))
     return try TraceChecker.check(sources: [source], options: options)
   }
@@ -55,7 +56,8 @@ struct OwnPropertyTests {
   @Test("Every report states its violation under its name and in its words")
   func violated() throws {
     let result = try check(terms: 1, 50)
-    let (report, context) = (result.report, ReportContext(result))
+    let report = result.report
+    let context = ReportContext(result)
     #expect(report.verdict == .violates && report.violated == [.smallTermSteps])
     #expect(report.violations.first?.witnesses.map(\.position.line) == [2, 3])
     let texts = [

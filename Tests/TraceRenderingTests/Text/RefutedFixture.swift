@@ -29,7 +29,9 @@ extension ReportFixture {
   }
 
   private var secondVote: Refutation {
-    let (n1, n2, n3) = (symbols.server("n1"), symbols.server("n2"), symbols.server("n3"))
+    let n1 = symbols.server("n1")
+    let n2 = symbols.server("n2")
+    let n3 = symbols.server("n3")
     let request = Message(
       source: n3, destination: .known(n2), term: .known(Term(1)),
       body: .requestVoteRequest(RequestVoteRequest(lastLogIndex: .known(.zero), lastLogTerm: .known(.zero))))

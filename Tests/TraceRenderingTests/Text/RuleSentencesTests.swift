@@ -58,7 +58,9 @@ struct RuleSentencesTests {
 
   @Test("the headline follows the way in which a rule is broken")
   func forms() {
-    let (n1, n3, term) = (ReplayValue.server(Cast.n1), ReplayValue.server(Cast.n3), Term(2))
+    let n1 = ReplayValue.server(Cast.n1)
+    let n3 = ReplayValue.server(Cast.n3)
+    let term = Term(2)
     #expect(
       words(.voteIsKept, n1, n3, .voted(candidate: Cast.n3, term)).headline == "n2 voted twice in term 2")
     #expect(

@@ -137,7 +137,8 @@ struct ViewerDataTests {
     let run = ViewerTrace(trace.recording(), title: "").runs[0]
     #expect(run.operations.count == 11)
     for operation in run.operations {
-      let (called, returned) = (try #require(operation.called), try #require(operation.returned))
+      let called = try #require(operation.called)
+      let returned = try #require(operation.returned)
       #expect(called < returned)
       #expect(
         run.steps[called].event.kind.operation?.client == run.steps[returned].event.kind.operation?.client)

@@ -8,7 +8,10 @@ package struct BehaviorState: Equatable, Sendable {
     package var line: Int?
 
     package init(_ name: String, arguments: [String] = [], module: String? = nil, line: Int? = nil) {
-      (self.name, self.arguments, self.module, self.line) = (name, arguments, module, line)
+      self.name = name
+      self.arguments = arguments
+      self.module = module
+      self.line = line
     }
   }
 
@@ -23,7 +26,10 @@ package struct BehaviorState: Equatable, Sendable {
     package init(
       _ id: ServerID, _ observation: Observation, log: [LogEntry]? = nil, volatile: VolatileState? = nil
     ) {
-      (self.id, self.observation, self.log, self.volatile) = (id, observation, log, volatile)
+      self.id = id
+      self.observation = observation
+      self.log = log
+      self.volatile = volatile
     }
   }
 
@@ -64,7 +70,9 @@ package struct BehaviorState: Equatable, Sendable {
   package var followsGap = false
 
   package init(number: Int, position: SourcePosition, action: Action? = nil) {
-    (self.number, self.position, self.action) = (number, position, action)
+    self.number = number
+    self.position = position
+    self.action = action
   }
 
   package subscript(id: ServerID) -> Server? { servers.first { $0.id == id } }

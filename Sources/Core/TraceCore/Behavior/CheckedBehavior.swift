@@ -14,7 +14,10 @@ package struct CheckedBehavior: Equatable, Sendable {
     /// The action in which an assertion or an error arises after the last state.
     package var action: BehaviorState.Action?
 
-    package init(_ kind: Kind, name: String? = nil) { (self.kind, self.name) = (kind, name) }
+    package init(_ kind: Kind, name: String? = nil) {
+      self.kind = kind
+      self.name = name
+    }
   }
 
   /// What follows the last state.

@@ -21,7 +21,11 @@ package struct StateDifference: Hashable, Sendable {
   package var part: String?
 
   package init(_ kind: Kind, at path: [String], key: String? = nil, old: String? = nil, new: String? = nil) {
-    (self.kind, self.path, self.key, self.old, self.new) = (kind, path, key, old, new)
+    self.kind = kind
+    self.path = path
+    self.key = key
+    self.old = old
+    self.new = new
   }
 
   package var variable: String { path.first ?? "" }
@@ -34,7 +38,8 @@ package struct StateDifference: Hashable, Sendable {
 
   /// The number of copies that a bag gains.
   package var gain: Int {
-    let (before, after) = (Int32(old ?? "") ?? 0, Int32(new ?? "") ?? 0)
+    let before = Int32(old ?? "") ?? 0
+    let after = Int32(new ?? "") ?? 0
     return Int(after) - Int(before)
   }
 

@@ -50,7 +50,10 @@ package struct UnreadElectionLines: Hashable, Sendable {
   package init() {}
 
   package mutating func add(_ cause: Cause, line: Int) {
-    if count == 0 || line < firstLine { (firstLine, firstCause) = (line, cause) }
+    if count == 0 || line < firstLine {
+      firstLine = line
+      firstCause = cause
+    }
     count += 1
   }
 

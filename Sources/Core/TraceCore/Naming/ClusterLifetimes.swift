@@ -60,7 +60,8 @@ package struct ServerLine: Hashable, Sendable {
   package var position: SourcePosition
 
   package init(_ server: ServerID, _ position: SourcePosition) {
-    (self.server, self.position) = (server, position)
+    self.server = server
+    self.position = position
   }
 }
 
@@ -98,7 +99,9 @@ package struct ClusterLifetime: Hashable, Sendable {
     package var leader: ServerLine?
 
     package init(servers: [ServerID], line: ServerLine, isCertain: Bool) {
-      (self.servers, self.line, self.isCertain) = (servers, line, isCertain)
+      self.servers = servers
+      self.line = line
+      self.isCertain = isCertain
     }
   }
 
@@ -139,8 +142,11 @@ package struct ClusterLifetime: Hashable, Sendable {
   package var abandonedQuorum: AbandonedQuorum?
 
   package init(group: GroupID, predecessor: GroupID, number: Int, origin: Origin, beginnings: [ServerLine]) {
-    (self.group, self.predecessor, self.number) = (group, predecessor, number)
-    (self.origin, self.beginnings) = (origin, beginnings)
+    self.group = group
+    self.predecessor = predecessor
+    self.number = number
+    self.origin = origin
+    self.beginnings = beginnings
   }
 }
 
@@ -170,8 +176,11 @@ package struct UndecidedRestart: Hashable, Sendable {
   package init(
     group: GroupID, restarts: [ServerLine], kind: Kind, withoutLog: [ServerID], withShortLog: [ServerID]
   ) {
-    (self.group, self.restarts, self.kind) = (group, restarts, kind)
-    (self.withoutLog, self.withShortLog) = (withoutLog, withShortLog)
+    self.group = group
+    self.restarts = restarts
+    self.kind = kind
+    self.withoutLog = withoutLog
+    self.withShortLog = withShortLog
   }
 }
 
@@ -181,5 +190,8 @@ package struct Survivor: Hashable, Sendable {
   /// The line that shows a member with its earlier state after that restart.
   package var line: ServerLine
 
-  package init(restart: ServerLine, line: ServerLine) { (self.restart, self.line) = (restart, line) }
+  package init(restart: ServerLine, line: ServerLine) {
+    self.restart = restart
+    self.line = line
+  }
 }

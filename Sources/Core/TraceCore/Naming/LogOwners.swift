@@ -19,14 +19,17 @@ package struct LogOwners {
     for i in events.indices {
       // Any log may give the names of other servers.
       if case .serverNamed = events[i].kind { continue }
-      let (next, server) = (events[i].position.file, events[i].server)
+      let next = events[i].position.file
+      let server = events[i].server
       if next != file {
         if let file { lastTimes[file] = lastTime }
-        (file, known, isShared, lastTime) = (
-          next, servers[next] ?? [], shared.contains(next), lastTimes[next]
-        )
+        file = next
+        known = servers[next] ?? []
+        isShared = shared.contains(next)
+        lastTime = lastTimes[next]
       }
-      let (earlier, time) = (lastTime, events[i].position.time)
+      let earlier = lastTime
+      let time = events[i].position.time
       lastTime = time
       guard known.last != server, known.count <= Self.identityMaximum else { continue }
       let isLater = earlier.flatMap { earlier in time.map { $0 >= earlier } } ?? known.isEmpty

@@ -11,7 +11,10 @@ package struct LogPeriods: Sendable {
     package var lifetime: Int
 
     package init(from first: ServerLine, to last: ServerLine, times: ClosedRange<Int64>, lifetime: Int) {
-      (self.first, self.last, self.times, self.lifetime) = (first, last, times, lifetime)
+      self.first = first
+      self.last = last
+      self.times = times
+      self.lifetime = lifetime
       servers = [first.server]
     }
 
@@ -31,7 +34,9 @@ package struct LogPeriods: Sendable {
   private let survivors: [Survivor]
 
   package init(_ periods: [Period], of groups: Set<GroupID>, survivors: [Survivor]) {
-    (self.periods, self.groups, self.survivors) = (periods, groups, survivors)
+    self.periods = periods
+    self.groups = groups
+    self.survivors = survivors
   }
 
   /// The gap that a proof spans, with its own lines or with a survivor that may make them comparable.

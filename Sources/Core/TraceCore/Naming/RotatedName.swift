@@ -58,13 +58,16 @@ public struct RotatedName {
     if let date, case let base = stem.dropLast(date.count) + ending,
       (Self.endings + Self.otherEndings).contains(where: base.hasSuffix)
     {
-      (log, place) = (String(base), .dated(String(date.dropFirst())))
+      log = String(base)
+      place = .dated(String(date.dropFirst()))
     } else if ending.isEmpty, tail.first == ".", let number = UInt32(tail.dropFirst()),
       (Self.endings + Self.otherEndings).contains(where: stem.dropLast(tail.count).hasSuffix)
     {
-      (log, place) = (String(stem.dropLast(tail.count)), .numbered(-Int(number)))
+      log = String(stem.dropLast(tail.count))
+      place = .numbered(-Int(number))
     } else {
-      (log, place) = (String(name), .current)
+      log = String(name)
+      place = .current
     }
   }
 }

@@ -33,7 +33,9 @@ public final class ServerAliases {
   public convenience init(symbols: TraceSymbols) { self.init(symbols: symbols, shared: Shared(), scope: nil) }
 
   private init(symbols: TraceSymbols, shared: Shared, scope: String?) {
-    (self.symbols, self.shared, self.scope) = (symbols, shared, scope)
+    self.symbols = symbols
+    self.shared = shared
+    self.scope = scope
   }
 
   /// Registers a scope that has lines about Raft; names are clearest if this happens before any line is read.
@@ -46,7 +48,8 @@ public final class ServerAliases {
   ///
   /// - Parameter isAboutRaft: whether the line shows that the scope holds a cluster.
   package func names(in scope: [UInt8], isAboutRaft: Bool) -> ServerAliases {
-    let (symbols, shared) = (symbols, shared)
+    let symbols = symbols
+    let shared = shared
     return scopes.aliases(of: scope, isAboutRaft: isAboutRaft) {
       ServerAliases(symbols: symbols, shared: shared, scope: $0)
     } ?? self

@@ -5,14 +5,17 @@ struct EncodedText {
 
   init(_ digits: ArraySlice<UInt8>) {
     var decoded: [UInt8] = []
-    var (bits, count): (UInt32, UInt32) = (0, 0)
+    var bits: UInt32 = 0
+    var count: UInt32 = 0
     for digit in digits where digit != UInt8(ascii: "=") {
-      (bits, count) = (bits << 6 | UInt32(Self.value(of: digit)), count + 6)
+      bits = bits << 6 | UInt32(Self.value(of: digit))
+      count = count + 6
       guard count >= 8 else { continue }
       count -= 8
       decoded.append(UInt8(truncatingIfNeeded: bits >> count))
     }
-    (self.digits, self.decoded) = (digits, decoded)
+    self.digits = digits
+    self.decoded = decoded
   }
 
   private static func value(of digit: UInt8) -> UInt8 {

@@ -60,7 +60,8 @@ struct ErlangSecret {
   }
 
   private func numbers(at start: Int) -> [Range<Int>] {
-    var (numbers, next): ([Range<Int>], Int?) = ([], start)
+    var numbers: [Range<Int>] = []
+    var next: Int? = start
     while let start = next, text[start].isDigit {
       let end = text.end(from: start) { text[$0].isDigit }
       numbers.append(start..<end)

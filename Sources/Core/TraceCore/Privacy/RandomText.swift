@@ -15,7 +15,8 @@ struct RandomText {
       return false
     }
     if isUUID || mixesCases { return true }
-    let (digits, letters) = (bytes.count(where: \.isDigit), bytes.count(where: \.isLetter))
+    let digits = bytes.count(where: \.isDigit)
+    let letters = bytes.count(where: \.isLetter)
     guard digits + letters == bytes.count else { return false }
     // The cookie that RabbitMQ generates has 20 capitals.
     return digits >= 3 && letters >= 3 || bytes.count == 20 && bytes.allSatisfy(\.isCapital)
@@ -44,7 +45,8 @@ struct RandomText {
 
   /// Whether the text has as many capitals as Base64 has, and is neither a path nor a name in camel case.
   var mixesCases: Bool {
-    let (capitals, small) = (bytes.count(where: \.isCapital), bytes.count(where: \.isSmallLetter))
+    let capitals = bytes.count(where: \.isCapital)
+    let small = bytes.count(where: \.isSmallLetter)
     guard 6 * capitals >= bytes.count, 24 * small >= bytes.count,
       bytes.count(where: { $0.isOne(of: "/._-") }) <= 3 + bytes.count / 24
     else { return false }

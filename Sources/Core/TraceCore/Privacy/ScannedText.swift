@@ -99,7 +99,8 @@ package struct ScannedText {
   /// The text with edits that are in order and do not overlap.
   package func applying(_ edits: [Edit]) -> [UInt8] {
     guard !edits.isEmpty else { return bytes }
-    var (result, start): ([UInt8], Int) = ([], 0)
+    var result: [UInt8] = []
+    var start = 0
     for (range, replacement) in edits {
       result += bytes[start..<range.lowerBound]
       result += replacement
@@ -186,7 +187,8 @@ package struct ScannedText {
     }
     // `level` counts the backslashes before the opening mark: 0 in plain text, 1 in JSON inside JSON, then 3.
     // The closing mark has as many, after any escaped backslashes; fewer mean that the enclosing string ends.
-    let (mark, level) = (bytes[start - 1], start - 1 - offset)
+    let mark = bytes[start - 1]
+    let level = start - 1 - offset
     var backslashes = 0
     for end in start..<bytes.count where !isDoubled(end, inStringFrom: start) {
       if bytes[end] == mark, backslashes < level || backslashes % (2 * level + 2) == level {

@@ -12,7 +12,10 @@ struct SecretArgument {
     _ word: StaticString, skipping skipped: Int = 0, _ field: SecretField = .password,
     isAttached: Bool = false
   ) {
-    (self.word, self.skipped, self.field, self.isAttached) = (word, skipped, field, isAttached)
+    self.word = word
+    self.skipped = skipped
+    self.field = field
+    self.isAttached = isAttached
   }
 
   /// Only their subcommand `login` takes a password.
@@ -70,7 +73,8 @@ struct SecretArgument {
     guard text.isWord(self.word, word) else { return nil }
     // In a list of arguments, the word has quotation marks of its own.
     let closed = text.has(oneOf: "\"'", at: word.lowerBound - 1) ? text.quoteEnd(at: word.upperBound) : nil
-    var (value, end) = (word, closed ?? word.upperBound)
+    var value = word
+    var end = closed ?? word.upperBound
     for _ in 0...skipped {
       let start = text.end(from: end) { text.has(oneOf: " ,(", at: $0) }
       guard start > end, !text.has("-", at: start) else { return nil }

@@ -184,7 +184,8 @@ enum SecretField {
     guard text[value.lowerBound].isLetter, colon + 1 < value.upperBound, text.has(":", at: colon),
       !text.has(oneOf: " :", at: colon + 1), !text.has("//", at: colon + 1)
     else { return nil }
-    let (user, password) = (value.lowerBound..<colon, colon + 1..<value.upperBound)
+    let user = value.lowerBound..<colon
+    let password = colon + 1..<value.upperBound
     let isAddress =
       text.bytes[password].allSatisfy(\.isDigit) && text.bytes[user].contains { $0.isOne(of: ".@") }
     return isAddress || principalPrefixes.contains(text.lowercased(user)) ? nil : password

@@ -15,7 +15,10 @@ struct SecretPosition {
   init(text: ScannedText) { self.text = text }
 
   mutating func secret(at word: Range<Int>) -> Range<Int>? {
-    defer { (beforePrevious, previous) = (previous, word) }
+    defer {
+      beforePrevious = previous
+      previous = word
+    }
     if text.mentions("discovery", in: word) { mentionsDiscovery = true }
     // A webhook's URL has `hook` in its host or its path, and is itself the credential.
     if let end = webhook,

@@ -12,9 +12,10 @@ struct TokenShape {
     _ prefix: StaticString, _ length: ClosedRange<Int> = 12...Int.max, punctuation: StaticString = "_-",
     needsMixture: Bool = false
   ) {
-    (self.prefix, self.length, self.punctuation, self.needsMixture) = (
-      prefix, length, punctuation, needsMixture
-    )
+    self.prefix = prefix
+    self.length = length
+    self.punctuation = punctuation
+    self.needsMixture = needsMixture
   }
 
   private static let all: [TokenShape] = [
@@ -89,7 +90,8 @@ struct TokenShape {
 
   /// The bootstrap token of Kubernetes: six and sixteen lowercase letters or digits around a dot.
   private static func bootstrapToken(at start: Int, of text: ScannedText) -> Range<Int>? {
-    let (dot, end) = (start + 6, start + 23)
+    let dot = start + 6
+    let end = start + 23
     guard text[dot] == UInt8(ascii: "."), !text.has(oneOf: "._-", at: start - 1),
       text.endOfWord(from: start) == dot, text.endOfWord(from: dot + 1, with: "_-") == end,
       !text.has(oneOf: ".:", at: end) || !text[end + 1].isAlphanumeric

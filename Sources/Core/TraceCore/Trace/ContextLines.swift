@@ -12,7 +12,10 @@ public struct ContextLines: Sendable, BitwiseCopyable {
   public var numbers: [Int] { [older, newer].filter { $0 > 0 }.sorted().map { Int($0) } }
 
   package mutating func add(_ line: UInt32) {
-    if line > 0, line != older, line != newer { (older, newer) = (newer, line) }
+    if line > 0, line != older, line != newer {
+      older = newer
+      newer = line
+    }
   }
 
   package mutating func add(_ other: ContextLines, except line: UInt32 = 0) {

@@ -1,9 +1,11 @@
 /// Sorts names as people do: `n2` before `n10`.
 public enum NaturalOrder {
   public static func isBefore(_ a: String, _ b: String) -> Bool {
-    var (left, right) = (a.utf8[...], b.utf8[...])
+    var left = a.utf8[...]
+    var right = b.utf8[...]
     while !left.isEmpty, !right.isEmpty {
-      let (x, y) = (takeChunk(from: &left), takeChunk(from: &right))
+      let x = takeChunk(from: &left)
+      let y = takeChunk(from: &right)
       guard x != y else { continue }
       if let i = UInt64(x), let j = UInt64(y), i != j { return i < j }
       return x < y

@@ -132,7 +132,8 @@ package struct PayloadTexts {
     let text = SecretMask.masking(command: kept) ?? kept
     guard text.count > shortLengthMaximum else { return text }
     let half = (shortLengthMaximum - ellipsis.count) / 2
-    var (end, start) = (half, text.count - half)
+    var end = half
+    var start = text.count - half
     while end > 0, text[end] & 0b1100_0000 == 0b1000_0000 { end -= 1 }
     while start < text.count, text[start] & 0b1100_0000 == 0b1000_0000 { start += 1 }
     return Array(text[..<end]) + ellipsis + text[start...]

@@ -6,7 +6,8 @@ package struct TestNotes: Sendable {
     package var destination: ServerID
 
     package init(from source: ServerID, to destination: ServerID) {
-      (self.source, self.destination) = (source, destination)
+      self.source = source
+      self.destination = destination
     }
   }
 
@@ -82,7 +83,8 @@ package struct TestNotes: Sendable {
 
   /// The periods in which the tester had cut a server off from a majority, in order.
   package func partitions(of server: ServerID, among voters: [ServerID]) -> [Partition] {
-    var (links, partitions) = (TestNotes(), [Partition]())
+    var links = TestNotes()
+    var partitions = [Partition]()
     for change in changes where change.link.source == server {
       let wasConnected = links.reachesMajority(server, of: voters)
       links.change(change.link, isCut: change.isCut, line: change.line, after: nil)

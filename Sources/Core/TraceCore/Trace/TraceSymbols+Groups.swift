@@ -43,7 +43,8 @@ extension TraceSymbols {
 
   /// The order of groups in a report: by name, and the clusters and lifetimes of one group together, oldest first.
   package func isListedBefore(_ a: GroupID, _ b: GroupID) -> Bool {
-    let (first, second) = (source(of: a), source(of: b))
+    let first = source(of: a)
+    let second = source(of: b)
     guard first == second else { return NaturalOrder.isBefore(self[first], self[second]) }
     return (run.lifetimes.number(of: a) ?? 1, a) < (run.lifetimes.number(of: b) ?? 1, b)
   }

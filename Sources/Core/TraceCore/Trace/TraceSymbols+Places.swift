@@ -33,14 +33,18 @@ extension TraceSymbols {
 
     /// A file that continues a log; `offset` numbers were used by the earlier files.
     package init(file: FileID, offset: UInt32) {
-      (self.file, self.offset) = (file, Int64(offset))
-      (first, last) = (offset &+ 1, .max)
+      self.file = file
+      self.offset = Int64(offset)
+      first = offset &+ 1
+      last = .max
     }
 
     fileprivate init(number: UInt32, at place: SourcePosition) {
-      (file, sharedLine) = (place.file, place.state > 0 ? place.line : nil)
+      file = place.file
+      sharedLine = place.state > 0 ? place.line : nil
       offset = Int64(number) - Int64(place.state > 0 ? place.state : place.line)
-      (first, last) = (number, number)
+      first = number
+      last = number
     }
 
     fileprivate func place(of number: UInt32, state: UInt32) -> SourcePosition {
@@ -64,7 +68,8 @@ extension TraceSymbols {
   ///
   /// - Parameter lastOwnLine: the highest number that is known to be a line of the log's first file.
   package func note(_ position: SourcePosition, isAt place: SourcePosition, lastOwnLine: UInt32) {
-    let (name, number) = (path(of: position.file), position.line)
+    let name = path(of: position.file)
+    let number = position.line
     // If the original log was read too, its locator already maps the number to this place.
     let known = located(position)
     if known != position,

@@ -291,7 +291,8 @@ public final class TraceSymbols {
 
   /// Merges two servers that turned out to be one.
   public func unite(_ a: ServerID, _ b: ServerID) {
-    let (first, second) = (canonical(a), canonical(b))
+    let first = canonical(a)
+    let second = canonical(b)
     guard first != second else { return }
     tables.unions[first] = second
     tables.identityChanges.append(.sameServer(first, as: second))

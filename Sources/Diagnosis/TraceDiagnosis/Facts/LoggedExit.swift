@@ -7,7 +7,9 @@ package struct LoggedExit: Fact {
   package var lines: [SourcePosition]
 
   init(_ exit: ProcessExit, of party: Party) {
-    (self.exit, self.party, lines) = (exit, party, [exit.position])
+    self.exit = exit
+    self.party = party
+    lines = [exit.position]
   }
 
   package var subject: ServerID? { party.server }

@@ -14,7 +14,9 @@ package struct ServerNote: Fact {
   package var lines: [SourcePosition]
 
   package init(party: Party, kind: Kind, lines: [SourcePosition]) {
-    (self.party, self.kind, self.lines) = (party, kind, lines)
+    self.party = party
+    self.kind = kind
+    self.lines = lines
   }
 
   package var subject: ServerID? { party.server }

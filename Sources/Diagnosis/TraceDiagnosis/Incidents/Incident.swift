@@ -131,7 +131,8 @@ package struct Incident: Sendable {
   /// A copy that is marked as ended, for a cluster that a later lifetime has replaced.
   package var ended: Incident {
     var incident = self
-    (incident.isOngoing, incident.plan) = (false, Plan())
+    incident.isOngoing = false
+    incident.plan = Plan()
     return incident
   }
 
@@ -167,8 +168,12 @@ package struct Incident: Sendable {
   /// - Parameter wasAdded: whether they have added its machine as a new member.
   package mutating func singleOutReporter(from majority: [ServerID], wasAdded: Bool) {
     guard let steps = wasAdded ? plan.stepsForAddedStray : plan.stepsForStray else { return }
-    (culprits, reporters, address) = (reporters, majority.map(Party.server), nil)
-    (plan.steps, isStray, missingVoters) = (steps, true, [])
+    culprits = reporters
+    reporters = majority.map(Party.server)
+    address = nil
+    plan.steps = steps
+    isStray = true
+    missingVoters = []
   }
 
   /// Whether a server's timestamp is close enough to the incident to be one of its symptoms.

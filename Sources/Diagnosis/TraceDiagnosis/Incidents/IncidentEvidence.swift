@@ -11,7 +11,10 @@ struct IncidentEvidence {
 
   /// - Parameter campaigns: what the candidates' own lines show about their elections, the most informative first.
   init(_ ledger: Ledger, _ seen: Observations, _ history: ClusterHistory, campaigns: [any Fact]) {
-    (self.ledger, self.seen, self.history, reports) = (ledger, seen, history, ledger.reports)
+    self.ledger = ledger
+    self.seen = seen
+    self.history = history
+    reports = ledger.reports
     restarts = Dictionary(history.restarts.all(ServerRestart.self).map { ($0.lines[0], $0) }) { $1 }
     self.campaigns = campaigns.prefix(Thresholds.detail).map { fact in
       let times = fact.lines.compactMap(seen.evidence.clock.time)
@@ -53,7 +56,8 @@ struct IncidentEvidence {
 
   /// The evidence in the order of a report; errors without a cause come early if the incident has no specific one.
   private func arranged(_ quotations: [Problem], _ events: [any Fact], for incident: Incident) -> [any Fact] {
-    let (first, rest) = (Array(quotations.prefix(1)), Array(quotations.dropFirst()))
+    let first = Array(quotations.prefix(1))
+    let rest = Array(quotations.dropFirst())
     guard incident.cause != Cause.fatalError, !incident.isVague else {
       let unexplained = unexplainedErrors(during: incident, beside: quotations.first)
       return [any Fact](

@@ -112,7 +112,8 @@ struct IncidentQuery {
   }
 
   private func draft(_ effect: Claim) -> Draft {
-    let (cause, explanation) = (ledger.cause(of: effect), ledger.explanation(of: effect))
+    let cause = ledger.cause(of: effect)
+    let explanation = ledger.explanation(of: effect)
     var incident = Incident(
       cause: cause?.says.cause, impact: Self.impacts[effect.kind] ?? .none, isOngoing: effect.isCurrent,
       culprits: (cause ?? effect).says.subjects, reporters: cause?.says.others ?? [],
@@ -123,7 +124,8 @@ struct IncidentQuery {
     if effect.kind == .lacksLeader, effect.extent == .ended { incident.impact = .cutOff }
     incident.isPlanned = incident.isCausedByRequestedStop || incident.cause == Cause.memberRemoved
     if let removal = removal(ending: effect) {
-      (incident.isOngoing, incident.interval.end) = (false, removal.during.begin)
+      incident.isOngoing = false
+      incident.interval.end = removal.during.begin
     }
     if incident.impact == .noLeader, let explanation {
       incident.missingVoters = missingVoters(in: explanation)
@@ -199,7 +201,8 @@ struct IncidentQuery {
     func weight(_ incident: Incident) -> (Int, Incident.Impact) {
       (incident.isOngoing ? 0 : 1, incident.impact)
     }
-    var (main, rest) = (draft.incident, other.incident)
+    var main = draft.incident
+    var rest = other.incident
     if weight(rest) < weight(main) { swap(&main, &rest) }
     if weight(rest) == weight(main), haveAlikeEffects(main, rest) {
       main.victims = (main.victims + rest.victims).uniqued

@@ -26,7 +26,8 @@ package struct Paste: Sendable {
 
 extension Paste {
   init(_ situation: Situation, _ seen: Observations, _ planner: Planner) {
-    let (named, problems) = (situation.incidents.map(\.cause), situation.problems)
+    let named = situation.incidents.map(\.cause)
+    let problems = situation.problems
     let open = problems.filter { !named.contains($0.cause) && $0.stillMatters(in: seen.coverage) }
     rest = open.map(\.cause).uniqued.compactMap { cause in
       ProblemBuilder.merged(open.filter { $0.cause == cause })
@@ -98,8 +99,11 @@ extension Incident {
     let isUsualAtStart = sum.effect == .empty || sum.cause?.name == "NeverBootstrapped"
     guard !hasEnded || sum.effect.isAboutLink || sum.level > .routine && !isUsualAtStart else { return nil }
     self.init(cause: sum.cause, interval: sum.interval)
-    (culprits, reporters) = (problems.compactMap(\.culprit).uniqued, problems.map(\.reporter).uniqued)
-    (evidence, start, isEndShown) = ([sum], sum.lines[0], hasEnded)
+    culprits = problems.compactMap(\.culprit).uniqued
+    reporters = problems.map(\.reporter).uniqued
+    evidence = [sum]
+    start = sum.lines[0]
+    isEndShown = hasEnded
     address = culprits.count > 1 ? nil : sum.address
   }
 }

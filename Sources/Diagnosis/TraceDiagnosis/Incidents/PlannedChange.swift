@@ -23,7 +23,10 @@ package struct PlannedChange: Fact {
   }
 
   fileprivate init(_ kind: Kind, _ server: Party, at time: WallTime, _ line: SourcePosition?) {
-    (self.kind, servers, during, lines) = (kind, [server], Interval(at: time), line.asList)
+    self.kind = kind
+    servers = [server]
+    during = Interval(at: time)
+    lines = line.asList
   }
 }
 
@@ -41,7 +44,8 @@ extension Observations {
         joined[i].during.overlaps(next.during, slack: Thresholds.recurrence)
       else { return joined.append(next) }
       joined[i].servers = (joined[i].servers + next.servers).uniqued
-      (joined[i].during, joined[i].lines) = (joined[i].during.union(next.during), next.lines)
+      joined[i].during = joined[i].during.union(next.during)
+      joined[i].lines = next.lines
     }
   }
 
@@ -80,7 +84,8 @@ extension Observations {
   /// They were added while it had fewer than three members, or just after another of them.
   private var founders: Set<ServerID> {
     guard let first = history.leaderships.first else { return [] }
-    var (founders, latest): (Set<ServerID>, WallTime?) = ([], nil)
+    var founders: Set<ServerID> = []
+    var latest: WallTime? = nil
     for (change, at) in evidence.membership.changes.prefix(while: { $0.change.kind != .removed }) {
       guard time(at) - time(first.start) <= Thresholds.pause else { break }
       let voters = evidence.membership.voters(at: time(at) - .nanoseconds(1))?.map(Party.server) ?? []
@@ -91,7 +96,8 @@ extension Observations {
       guard change.kind != .promoted, isSmall || isNext || hasWaited else {
         continue
       }
-      (founders, latest) = (founders.union([change.server]), time(at))
+      founders = founders.union([change.server])
+      latest = time(at)
     }
     return founders
   }

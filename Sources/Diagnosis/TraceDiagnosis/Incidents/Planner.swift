@@ -47,7 +47,8 @@ struct Planner {
         }
         return own.steps
       }
-      (plan.stepsForStray, plan.stepsForAddedStray) = (steps(wasAdded: false), steps(wasAdded: true))
+      plan.stepsForStray = steps(wasAdded: false)
+      plan.stepsForAddedStray = steps(wasAdded: true)
     }
     // The steps after a destructive one rely on it.
     let destroys =

@@ -56,7 +56,8 @@ extension Situation {
       return party.server.map(group.symbols.displayName) ?? ""
     }
     rates = sums.map { ($0.key, $0.value) }.sorted {
-      let (first, second) = (name($0.party), name($1.party))
+      let first = name($0.party)
+      let second = name($1.party)
       return first == second ? "\($0.party)" < "\($1.party)" : NaturalOrder.isBefore(first, second)
     }
   }

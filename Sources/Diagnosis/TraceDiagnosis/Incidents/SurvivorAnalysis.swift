@@ -31,8 +31,14 @@ struct SurvivorAnalysis {
       absent: voters.filter { voter in !survivors.contains { $0.server == voter } },
       lines: best.compactMap(\.lastLogAt?.position))
     if survivors.count == 1 {
-      if certain.isEmpty { (survivor.lastIndex, survivor.lastTerm, survivor.lines) = (nil, nil, []) }
-      (survivor.servers, survivor.basis, survivor.uncompared) = ([survivors[0].server], .onlySurvivor, [])
+      if certain.isEmpty {
+        survivor.lastIndex = nil
+        survivor.lastTerm = nil
+        survivor.lines = []
+      }
+      survivor.servers = [survivors[0].server]
+      survivor.basis = .onlySurvivor
+      survivor.uncompared = []
     } else if known.isEmpty {
       survivor.basis = .unknown
     } else if survivor.uncompared.isEmpty {

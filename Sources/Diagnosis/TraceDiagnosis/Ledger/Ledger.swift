@@ -31,7 +31,8 @@ package struct Ledger: Sendable {
   init(_ seen: Observations) {
     hasPresent = !seen.isReplaced && seen.group.progress == nil
     doubled = Set(seen.group.servers.map { Party.server($0.server) }.filter(seen.hasSurplusLog))
-    let (symbols, group) = (seen.group.symbols, seen.group.group)
+    let symbols = seen.group.symbols
+    let group = seen.group.group
     namedGroup = symbols.isUnnamed(group) ? nil : symbols.source(of: group)
     for server in seen.group.presumed { presumed[.server(server)] = seen.group.history(of: server)?.files }
     seen.enter(into: &self)
@@ -206,7 +207,8 @@ package struct Ledger: Sendable {
 
   /// Some claims with all that they rest on, each once.
   package func derivation(of roots: [Claim]) -> [Claim] {
-    var (seen, next): (Set<Int>, [Int]) = ([], roots.map(\.id))
+    var seen: Set<Int> = []
+    var next: [Int] = roots.map(\.id)
     while let id = next.popLast() {
       if seen.insert(id).inserted { next += claims[id].premises }
     }

@@ -73,8 +73,13 @@ package struct Proposition: Hashable, Sendable {
     _ kind: Kind, _ subjects: [Party] = [], others: [Party] = [], cause: Cause? = nil, term: Term? = nil,
     count: Int? = nil, duration: Duration? = nil
   ) {
-    (self.kind, self.subjects, self.others, self.cause) = (kind, subjects, others, cause)
-    (self.term, self.count, self.duration) = (term, count, duration)
+    self.kind = kind
+    self.subjects = subjects
+    self.others = others
+    self.cause = cause
+    self.term = term
+    self.count = count
+    self.duration = duration
   }
 
   /// That a cause holds for a party, by its own log.

@@ -12,7 +12,8 @@ struct Report {
 
 extension Ledger {
   var reports: [Report] {
-    var (reports, places): ([Report], [Int: Int]) = ([], [:])
+    var reports: [Report] = []
+    var places: [Int: Int] = [:]
     for claim in all(.reported) {
       if let place = claim.premises.first.flatMap({ places[$0] }) {
         reports[place].current = claim

@@ -4,7 +4,9 @@ extension Rule {
   /// A voter that has not answered since it was added never joined.
   static let addedWithoutAnswer = Rule(name: "AddedWithoutAnswer") { seen, ledger in
     for (change, at) in seen.evidence.membership.changes where change.kind == .added {
-      let (party, witness, time) = (Party.server(change.server), Party.server(at.server), seen.time(at))
+      let party = Party.server(change.server)
+      let witness = Party.server(at.server)
+      let time = seen.time(at)
       let isReplayed = seen.startTimes(of: witness).contains {
         $0 <= time && time - $0 <= Thresholds.startup
       }

@@ -24,13 +24,16 @@ extension ServerRecord {
   /// For each time that a process lost its leader and campaigned, its first attempt and the segment in which it has a leader again.
   fileprivate var searchesForLeader: [(first: Stamp, found: Segment)] {
     var searches: [(first: Stamp, found: Segment)] = []
-    var (hadLeader, first): (Bool, Stamp?) = (false, nil)
+    var hadLeader: Bool = false
+    var first: Stamp? = nil
     for (place, segment) in zip(segments.indices, segments).suffix(Thresholds.detail) {
       if !segment.isUp || startsIncarnation(place) {
-        (hadLeader, first) = (false, nil)
+        hadLeader = false
+        first = nil
       } else if segment.leader != nil {
         if let first, first.position.file == segment.begin.position.file { searches.append((first, segment)) }
-        (hadLeader, first) = (true, nil)
+        hadLeader = true
+        first = nil
       } else if segment.isCampaigning {
         if hadLeader { first = first ?? segment.begin }
       } else if !segment.begin.duration(to: segment.end ?? segment.last).isAtMost(Thresholds.step) {

@@ -93,7 +93,8 @@ extension Observations {
 
   /// What must be assumed to say that a leader was killed while in office; nil if the logs prove it.
   private func doubt(aboutKillOfLeader end: ClusterHistory.LeadershipEnd) -> Assumption? {
-    let (all, time) = (attempts(of: .server(end.server)), latestTime(of: end))
+    let all = attempts(of: .server(end.server))
+    let time = latestTime(of: end)
     let place =
       !hasTimestamps
       ? all.firstIndex { $0.manner == .killed }

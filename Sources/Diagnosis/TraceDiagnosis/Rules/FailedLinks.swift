@@ -109,7 +109,9 @@ private struct FailedLinks {
   private let leaderless: Set<Party>
 
   init(seen: Observations, links: [Report], ledger: Ledger) {
-    (self.seen, self.links, self.ledger) = (seen, links, ledger)
+    self.seen = seen
+    self.links = links
+    self.ledger = ledger
     leaderless = Set(
       seen.errors.problems.filter { $0.effect == .noLeader && $0.isOngoing }.map(\.reporter))
     broken = IntervalIndex(links.indices) {
@@ -132,7 +134,8 @@ private struct FailedLinks {
 
   /// The end of a link that is at fault; nil if the line names no peer.
   func suspect(_ report: Report) -> Party? {
-    let (problem, near) = (report.problem, simultaneous(with: report.during))
+    let problem = report.problem
+    let near = simultaneous(with: report.during)
     guard problem.isWithinCluster, problem.effect != .refused, problem.culprit != problem.reporter else {
       return problem.culprit
     }
@@ -144,7 +147,8 @@ private struct FailedLinks {
       if Set(named).count == 1 { peer = .server(named[0]) }
     }
     guard let peer else { return nil }
-    let (own, other) = (counterparts(of: problem.reporter, in: near), counterparts(of: peer, in: near))
+    let own = counterparts(of: problem.reporter, in: near)
+    let other = counterparts(of: peer, in: near)
     let isReported = near.contains { $0.culprit == problem.reporter && $0.reporter != problem.reporter }
     if own > other {
       return isReported || !leads(problem.reporter, through: report.during, losing: own)

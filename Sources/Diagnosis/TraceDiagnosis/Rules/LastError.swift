@@ -8,7 +8,7 @@ extension Rule {
       guard let party = down.subject else { continue }
       let stop = down.fact as? ProcessStop
       // A series of failed starts has the cause of its last one.
-      let lastFailure = stop?.failedStarts ?? 0 > 0 ? ledger.premises(of: down).first?.during : nil
+      let lastFailure = (stop?.failedStarts).isKnownAbove(0) ? ledger.premises(of: down).first?.during : nil
       let moment = lastFailure ?? Interval(at: down.during.begin)
       // What the next process logs as it starts did not end this one.
       let launch = seen.errors.start(of: party, after: moment.begin - .nanoseconds(1))
@@ -106,7 +106,7 @@ extension Report {
 extension Problem {
   /// Whether its first line comes after the launch of a process, unless that is the one with some last words.
   fileprivate func begins(after launch: SourcePosition?, and lastWords: SourcePosition?) -> Bool {
-    guard let launch, launch.file == lines[0].file, lastWords ?? launch <= launch else { return false }
+    guard let launch, launch.file == lines[0].file, lastWords.mayBeAtMost(launch) else { return false }
     return lines[0] > launch
   }
 

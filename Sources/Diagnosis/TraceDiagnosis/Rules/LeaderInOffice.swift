@@ -15,7 +15,8 @@ extension Rule {
     if let incumbent = seen.incumbent, let elected = ledger.all(.elected).last {
       let office = Office(server: incumbent.leader, term: incumbent.term, seen: seen, ledger: ledger)
       guard !office.isVacated else { return }
-      let (leader, isWatched) = (office.leader, office.isWatched)
+      let leader = office.leader
+      let isWatched = office.isWatched
       let logs = ledger.all(.logShows).filter { isWatched || $0.subject == leader }
       let clocks = isWatched && incumbent.term != nil ? [] : ledger.clocksAtEnd(of: leader, seen)
       ledger.conclude(

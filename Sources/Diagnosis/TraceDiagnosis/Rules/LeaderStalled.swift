@@ -6,7 +6,8 @@ extension Rule {
     let delays = ledger.reports.filter(\.problem.mayCostLeadership)
     var changes = ledger.all(.leadershipEnded).filter(\.mayFollowStall)
     for lost in seen.history.unplacedLeaders where lost.isLost && lost.witness != nil {
-      let (party, moment) = (Party.server(lost.server), seen.moment(lost.lines.first))
+      let party = Party.server(lost.server)
+      let moment = seen.moment(lost.lines.first)
       guard delays.contains(where: { $0.problem.reporter == party }),
         !ledger.has(.leadershipEnded, about: party, during: moment)
       else { continue }

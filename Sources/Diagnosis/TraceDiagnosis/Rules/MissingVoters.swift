@@ -180,7 +180,8 @@ extension Ledger {
   /// Since when servers lack a leader, apart from those that were left out while the others still had one.
   var outageBegin: WallTime {
     let lastLed = self.all(.leadershipEnded).last?.during.begin
-    let (all, absent) = (current(.lacksLeader), current(.unreachable, .removed).map(\.subject))
+    let all = current(.lacksLeader)
+    let absent = current(.unreachable, .removed).map(\.subject)
     let others = all.filter {
       !absent.contains($0.subject) && !lastLed.isAfter($0.during.begin + Thresholds.retry)
     }

@@ -7,13 +7,15 @@ extension Rule {
     let elections = seen.group.servers.compactMap { OngoingElection($0, seen.group) }
     let lasting = elections.contains(where: \.isLasting) ? elections : []
     for party in seen.coverage.writers {
-      let (record, says) = (seen.record(of: party), Proposition(.lacksLeader, [party]))
+      let record = seen.record(of: party)
+      let says = Proposition(.lacksLeader, [party])
       if let past = record.flatMap({ LeaderlessReports($0, seen.history) }) {
         let period = seen.moment(past.lines.first).union(seen.moment(past.lines.last))
         ledger.conclude(
           says, during: period, from: [], assuming: .noLaterElection, lines: past.lines, fact: past)
       }
-      let (last, own) = (record?.segments.last, reports.filter { $0.problem.reporter == party })
+      let last = record?.segments.last
+      let own = reports.filter { $0.problem.reporter == party }
       guard last?.leader == nil, !ledger.holds(.down, .absent, about: party) else { continue }
       if let server = party.server, let last, last.isCampaigning {
         ledger.addCandidate(server, in: last, lasting.first { $0.server == server }, own, seen)
@@ -58,7 +60,8 @@ extension Ledger {
     _ server: ServerID, in last: Segment, _ election: OngoingElection?, _ reports: [Report],
     _ seen: Observations
   ) {
-    let (party, leaderships) = (Party.server(server), seen.history.leaderships)
+    let party = Party.server(server)
+    let leaderships = seen.history.leaderships
     let led = leaderships.last { $0.leader == server }?.term
     if let term = last.term, let led, led > term, leaderships.last?.reference.resets == 0 { return }
     let lines = election?.lines ?? [last.begin.position, last.last.position]

@@ -5,7 +5,8 @@ extension Rule {
   static let oneIDTwoLogs = Rule(name: "OneIDTwoLogs") { seen, ledger in
     for (server, process, next) in seen.detailedAttempts where seen.mayBeTwoServers(server, process, next) {
       guard let start = next?.start else { continue }
-      let (party, time) = (Party.server(server), seen.time(start))
+      let party = Party.server(server)
+      let time = seen.time(start)
       let lines = [start.stamp.position] + process.lastSightingAlive.map(\.stamp.position).asList
       ledger.conclude(
         Proposition(party, suffers: .duplicateIdentity), during: Interval(time, seen.end),

@@ -35,7 +35,8 @@ private struct Occurrence {
 extension [Occurrence] {
   /// The separate occurrences that follow each other closely until a time; empty if they are too few, or have stopped.
   fileprivate func series(until end: WallTime) -> [Occurrence] {
-    var (series, longest): ([Occurrence], Duration) = ([], .zero)
+    var series: [Occurrence] = []
+    var longest: Duration = .zero
     for next in sorted(by: { $0.during.begin < $1.during.begin }) {
       let gap = series.last.map { next.during.begin - $0.during.end } ?? .unbounded
       guard gap > Thresholds.jitter else {
@@ -44,7 +45,8 @@ extension [Occurrence] {
         continue
       }
       if gap > Thresholds.recurrence {
-        (series, longest) = ([], .zero)
+        series = []
+        longest = .zero
       } else {
         longest = Swift.max(longest, gap)
       }

@@ -62,7 +62,8 @@ extension Ledger {
       $0.problem.culprit == party && [.closed, .refused].contains($0.problem.effect)
         && (unseen.begin...unseen.end).contains($0.during.begin)
     }
-    let (begin, line) = (loss?.during.begin ?? start.time, loss?.problem.lines.first ?? last.position)
+    let begin = loss?.during.begin ?? start.time
+    let line = loss?.problem.lines.first ?? last.position
     let started = observeStart(of: party, at: start.time, line: start.line)
     let down = conclude(
       Proposition(.down, [party]), during: Interval(begin, start.time),

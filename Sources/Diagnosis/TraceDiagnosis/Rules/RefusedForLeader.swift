@@ -12,7 +12,8 @@ extension Rule {
       requests[key] = ((earlier?.count ?? 0) + count, earlier?.first ?? sighting.stamp, sighting)
     }
     for (key, run) in requests.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
-      let (voter, last) = (key[0], run.last.stamp)
+      let voter = key[0]
+      let last = run.last.stamp
       let period = Interval(seen.time(run.first, of: voter), seen.time(last, of: voter))
       guard seen.coverage.isNearEnd(period.end, within: Thresholds.retry) else { continue }
       let says = Proposition(.hasLeader, [.server(voter)], others: run.last.leader.asList.map(Party.server))

@@ -15,7 +15,8 @@ extension Rule {
         let log = seen.coverage.logs[party], !ledger.holds(.down, .absent, about: party),
         seen.attempts(of: party).suffix(1).allSatisfy(\.mayStillRun)
       else { continue }
-      let (says, period) = (Proposition(.runs, [party]), Interval(log.last.time, seen.end))
+      let says = Proposition(.runs, [party])
+      let period = Interval(log.last.time, seen.end)
       if log.isComplete || seen.seesAllLogs && seen.coverage.isNearEnd(log.last.time) {
         ledger.conclude(says, during: period, .current, from: [claim] + ledger.clocksAtEnd(of: party, seen))
         continue

@@ -11,7 +11,8 @@ extension Rule {
     let processes = seen.detailedAttempts
     for (i, (server, process, next)) in processes.enumerated() {
       guard let start = next?.start, !seen.mayBeTwoServers(server, process, next) else { continue }
-      let (party, time) = (Party.server(server), seen.time(start))
+      let party = Party.server(server)
+      let time = seen.time(start)
       let following = i + 1 < processes.count ? processes[i + 1].next?.start.map(seen.time) : nil
       let loss = losses[start.stamp.position]?.first
       let since = process.loggedEnd(of: server) ?? time - Thresholds.reaction

@@ -39,7 +39,7 @@ extension Observations {
     let isUnannounced =
       isSealed
       ? !ledger.has(.down, about: party, during: Interval(at: claim.during.begin))
-      : stop?.manner ?? .killed == .killed
+      : (stop?.manner).mayEqual(.killed)
     guard isUnannounced, !mayHideShutdown(of: record.server), claim.kind == .down || isSealed else {
       return nil
     }

@@ -61,7 +61,8 @@ private struct VotersLeft {
   }
 
   func addFinalState(to ledger: inout Ledger) {
-    let (members, leads) = (voters.says.subjects, ledger.current(.leads).first)
+    let members = voters.says.subjects
+    let leads = ledger.current(.leads).first
     let majority = Quorum.majority(of: members.count)
     /// For each voter, its most certain claim among some.
     func each(_ claims: [Claim]) -> [Claim] {

@@ -168,8 +168,10 @@ package struct ClockAlignment {
       func clock(of server: ServerID) -> HostClocks.Clock {
         clocks[server, default: HostClocks.Clock(reference: server, shift: .zero, lines: relation.lines)]
       }
-      let (first, second) = (clock(of: relation.first), clock(of: relation.second))
-      (clocks[relation.first], clocks[relation.second]) = (first, second)
+      let first = clock(of: relation.first)
+      let second = clock(of: relation.second)
+      clocks[relation.first] = first
+      clocks[relation.second] = second
       guard first.reference != second.reference else { continue }
       if relation.isGuess { doubtful.append(relation) }
       let correction = first.shift - relation.offset - second.shift

@@ -74,7 +74,8 @@ struct ClockRelation {
     init(at offset: Duration, among pairings: [Pairing]) {
       let begin = pairings.partitioningIndex { $0.offset >= offset - Thresholds.reaction }
       let near = Array(pairings[begin...].prefix { $0.offset <= offset + Thresholds.reaction })
-      (self.offset, exact) = (offset, near.filter { $0.coincides(at: offset) })
+      self.offset = offset
+      exact = near.filter { $0.coincides(at: offset) }
       moments = Self.moments(of: exact)
       score = moments + Self.moments(of: near)
     }
@@ -131,9 +132,10 @@ struct ClockRelation {
     }
     let candidates = tried.map { Candidate(at: $0, among: pairings) }
     guard let best = Self.best(of: candidates) else { return nil }
-    (self.first, self.second, offset, score) = (
-      first.server, second.server, best.zone ?? best.offset, best.score
-    )
+    self.first = first.server
+    self.second = second.server
+    offset = best.zone ?? best.offset
+    score = best.score
     let times = best.exact.map(\.first.time)
     let hasRival = !best.isUnmistakable && candidates.contains { $0.rivals(best) }
     let isSingle = best.zone == nil && !(Interval(spanning: times)?.length).isOver(Thresholds.coincidence)

@@ -19,7 +19,8 @@ package struct ClusterErrors {
       let isMetadata = symbols[tracks[groups[i][0]].group].lowercased().contains("meta")
       return (own(i).contains(where: \.showsRaft) ? 1 : 0, isMetadata ? 1 : 0, servers[i].count, -i)
     }
-    var (ofServers, ofFiles): ([ServerID: Int], [String: Int]) = ([:], [:])
+    var ofServers: [ServerID: Int] = [:]
+    var ofFiles: [String: Int] = [:]
     let weights = groups.indices.map(weight)
     let ranked = lifetimes.keys.sorted { weights[$0] > weights[$1] }
     for i in ranked {
@@ -60,7 +61,8 @@ package struct ClusterErrors {
       }
       for (place, groups) in assigned {
         var part = all
-        (part.groups, part.rates) = (groups, all.rates.filter { current(main(of: $0.key)) == place })
+        part.groups = groups
+        part.rates = all.rates.filter { current(main(of: $0.key)) == place }
         if place != current(home) { part.droppedCount = 0 }
         errors[place, default: []].append(part)
       }
@@ -70,7 +72,8 @@ package struct ClusterErrors {
 
   /// By the index of each cluster's first lifetime, the indices of all its lifetimes.
   private static func lifetimes(of groups: [GroupID], _ symbols: TraceSymbols) -> [Int: [Int]] {
-    var (lifetimes, firsts): ([Int: [Int]], [GroupID: Int]) = ([:], [:])
+    var lifetimes: [Int: [Int]] = [:]
+    var firsts: [GroupID: Int] = [:]
     for (i, group) in groups.enumerated() {
       let first = symbols.run.lifetimes.beginning(of: group).flatMap { firsts[$0.predecessor] } ?? i
       firsts[group] = first

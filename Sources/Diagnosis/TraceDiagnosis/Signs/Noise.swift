@@ -43,7 +43,8 @@ struct Noise {
         return false
       }
       guard sign.trouble == .peerUnreachable else { return true }
-      let (begin, end) = (seen.time(sign.first, of: record.server), seen.time(sign.last, of: record.server))
+      let begin = seen.time(sign.first, of: record.server)
+      let end = seen.time(sign.last, of: record.server)
       if sign.symptom == .harmless { return false }
       if seen.departures[record.server]?.explain(sign.symptom, during: sign.period) == true { return false }
       return !problems.contains { noise in
@@ -167,7 +168,8 @@ struct Noise {
 
   /// Whether a server without stored state was refused only until it joined or first connected, which needs no second clock.
   private func precedesJoin(_ problem: Problem) -> Bool {
-    let (errors, reporter) = (seen.errors, problem.reporter)
+    let errors = seen.errors
+    let reporter = problem.reporter
     guard problem.effect == .refused, let line = problem.lines.last,
       !errors.hadLeader(reporter, in: ..<problem.interval.begin),
       let empty = errors.problems.first(where: { $0.effect == .empty && $0.reporter == reporter })

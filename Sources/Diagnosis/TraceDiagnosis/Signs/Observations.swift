@@ -33,7 +33,9 @@ final class Observations {
 
   init(_ analysis: HistoryAnalysis, _ files: [FileErrors], allFiles: [FileID: FileErrors]) {
     seesErrors = !files.isEmpty || allFiles.isEmpty
-    (evidence, history, incumbent) = (analysis.evidence, analysis.history, analysis.incumbent)
+    evidence = analysis.evidence
+    history = analysis.history
+    incumbent = analysis.incumbent
     isReplaced = evidence.group.symbols.run.lifetimes.isReplaced(evidence.group.group)
     let groups = files.flatMap(\.groups)
     let directory =

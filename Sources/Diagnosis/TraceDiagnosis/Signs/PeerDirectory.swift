@@ -45,7 +45,8 @@ struct PeerDirectory {
     for log in logs {
       if let file = log.first?.position.file { mainLogs[file] = log.mainLog }
     }
-    let (errors, programs) = (logs.flatMap(\.groups), logs.compactMap(\.program))
+    let errors = logs.flatMap(\.groups)
+    let programs = logs.compactMap(\.program)
     let addresses =
       members.flatMap(symbols.everyName) + errors.filter(Self.isAboutCluster).compactMap(\.address)
     peerPorts = Set(
@@ -76,7 +77,8 @@ struct PeerDirectory {
   /// The names by which errors may call a server; a file's name counts only if another log calls a peer exactly so.
   private static func names(of server: ServerID, in errors: [ErrorGroup], _ symbols: TraceSymbols) -> [String]
   {
-    let (names, display) = (symbols.everyName(of: server), symbols.displayName(server))
+    let names = symbols.everyName(of: server)
+    let display = symbols.displayName(server)
     guard symbols.isNamedByFile(server) else { return names + [display] }
     let isCalled = errors.contains { $0.address == display && $0.server.map(symbols.canonical) != server }
     return isCalled ? names + [display] : names

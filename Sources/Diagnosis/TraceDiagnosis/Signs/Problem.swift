@@ -63,8 +63,14 @@ package struct Problem: Hashable, Sendable {
     isContinuous = isContinuous && other.isContinuous
     let takesText = other.isFatal && level < .fatal
     isUniform = isUniform && other.isUniform && Self.form(of: text) == Self.form(of: other.text)
-    (count, level, interval) = (count + other.count, max(level, other.level), interval.union(other.interval))
-    if takesText { (text, hasEarlierText, lines[0]) = (other.text, other.hasEarlierText, other.lines[0]) }
+    count = count + other.count
+    level = max(level, other.level)
+    interval = interval.union(other.interval)
+    if takesText {
+      text = other.text
+      hasEarlierText = other.hasEarlierText
+      lines[0] = other.lines[0]
+    }
     longest = [longest, other.longest].compactMap { $0 }.max()
     isMapped = isMapped || other.isMapped
     delays += other.delays
@@ -75,7 +81,8 @@ package struct Problem: Hashable, Sendable {
 
 extension Problem: Fact {
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
-    (lines, recovery) = (lines.map(move), recovery.map(move))
+    lines = lines.map(move)
+    recovery = recovery.map(move)
   }
 }
 

@@ -56,7 +56,10 @@ struct ProblemBuilder {
   private var unexplained: [[Party]: [Problem]] = [:]
 
   init(_ errors: [ErrorGroup], _ evidence: GroupEvidence, _ directory: PeerDirectory, _ coverage: Coverage) {
-    (self.evidence, self.directory, self.coverage, isEmpty) = (evidence, directory, coverage, errors.isEmpty)
+    self.evidence = evidence
+    self.directory = directory
+    self.coverage = coverage
+    isEmpty = errors.isEmpty
     guard !errors.isEmpty else { return }
     let errors = readAttempts(errors)
     readMarks(errors)
@@ -102,7 +105,8 @@ struct ProblemBuilder {
       if bursts.allSatisfy(isOfEarlierAttempt) { sum?.status = .ended }
       return sum
     }.sorted { (a: Problem, b: Problem) in (a.level, a.count, b.lines[0]) > (b.level, b.count, a.lines[0]) }
-    (otherErrors, unexplained) = (all.filter { !$0.isNoise }, [:])
+    otherErrors = all.filter { !$0.isNoise }
+    unexplained = [:]
     problems += all.filter(\.isNoise)
   }
 
@@ -138,7 +142,9 @@ struct ProblemBuilder {
   /// One problem for all lines of a wording; nil if its whole message was not kept.
   private static func whole(_ bursts: [Problem], of error: ErrorGroup) -> Problem? {
     guard let text = error.wholeText, var sum = merged(bursts) else { return nil }
-    (sum.text, sum.lines[0], sum.hasEarlierText) = (text, error.first.position, false)
+    sum.text = text
+    sum.lines[0] = error.first.position
+    sum.hasEarlierText = false
     return sum
   }
 
@@ -232,7 +238,8 @@ struct ProblemBuilder {
   private func problem(
     _ burst: ErrorGroup.Burst, of error: ErrorGroup, mappedTo trouble: TroubleReport.Trouble?
   ) -> Problem {
-    let (reporter, peer) = (directory.reporter(of: error), directory.peer(of: error))
+    let reporter = directory.reporter(of: error)
+    let peer = directory.peer(of: error)
     var problem = Problem(
       cause: SignKinds.cause(of: error, mappedTo: trouble), reporter: reporter,
       level: error.level,
@@ -369,10 +376,12 @@ struct ProblemBuilder {
     }
     for i in result.indices {
       if let sign = recovery(of: result[i]) {
-        (result[i].status, result[i].recovery) = (.ended, sign.line)
+        result[i].status = .ended
+        result[i].recovery = sign.line
         if result[i].hasLatchedCause { result[i].interval.end = sign.time }
       } else if i > 0, isStale(result[i], after: recovery(of: result[i - 1])) {
-        (result[i].status, result[i].recovery) = (.ended, result[i - 1].recovery)
+        result[i].status = .ended
+        result[i].recovery = result[i - 1].recovery
       } else if i == 0, let sign = reconnection(before: result[i]), isStale(result[i], after: sign) {
         result[i].status = .ended
         result[i].recovery = sign.line

@@ -34,7 +34,8 @@ enum SignKinds {
     for record in group.servers {
       // A panic is what follows from an error, and not its kind.
       for sign in record.troubles where sign.trouble != .panic {
-        (byLine[sign.first.position], byLine[sign.last.position]) = (sign.trouble, sign.trouble)
+        byLine[sign.first.position] = sign.trouble
+        byLine[sign.last.position] = sign.trouble
       }
     }
     return errors.reduce(into: [:]) { result, error in
@@ -53,7 +54,8 @@ enum SignKinds {
 extension Observations {
   var groupWithAllSigns: GroupRecord {
     var group = group
-    let (noise, problems) = (Noise(seen: self), Dictionary(grouping: errors.problems, by: \.reporter.server))
+    let noise = Noise(seen: self)
+    let problems = Dictionary(grouping: errors.problems, by: \.reporter.server)
     for (i, record) in self.group.servers.enumerated() {
       let own = problems[record.server, default: []]
       var signs = record.troubles
@@ -85,9 +87,14 @@ extension Sign {
     else { return nil }
     let stamps = problem.lines.map(Stamp.init(at:))
     self.init(TroubleReport(trouble), stamps[0])
-    (last, reports, longest) = (stamps[stamps.count - 1], problem.count, problem.longest)
+    last = stamps[stamps.count - 1]
+    reports = problem.count
+    longest = problem.longest
     // The trouble's name is vaguer than the reason in the line.
     if problem.effect == .stops || problem.effect.isAboutLink { detail = symbols.name(problem.text) }
-    if problem.culprit != problem.reporter { (peer, symptom) = (problem.culprit?.server, problem.effect) }
+    if problem.culprit != problem.reporter {
+      peer = problem.culprit?.server
+      symptom = problem.effect
+    }
   }
 }

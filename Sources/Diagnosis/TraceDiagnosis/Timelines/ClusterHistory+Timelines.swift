@@ -20,7 +20,8 @@ extension ClusterHistory {
 
 extension ClusterHistory.FinalState {
   fileprivate mutating func read(_ ledger: Ledger, _ seen: Observations) {
-    let (end, members) = (ledger.timelines.cluster.atEnd, ledger.current(.voters).first)
+    let end = ledger.timelines.cluster.atEnd
+    let members = ledger.current(.voters).first
     voters = members?.says.subjects.compactMap(\.server)
     hasLeader = end.leader.map { $0.condition != .nobody }
     if case .server(.server(let server)) = end.leader?.condition {
@@ -46,7 +47,8 @@ extension ClusterHistory.Server {
     state =
       [State.up, .down, .unreachable, .failing, .removed].first { $0.rawValue == health.condition.rawValue }
       ?? .unknown
-    (isStateGuess, stateLine) = (health.isGuess, state == .up ? nil : health.line)
+    isStateGuess = health.isGuess
+    stateLine = state == .up ? nil : health.line
     guard state == .down || state == .unreachable else { return }
     lastError =
       seen.group.servers.lazy.compactMap { [id] record in

@@ -20,10 +20,13 @@ struct ServerTimelineBuilder {
   }
 
   init(_ party: Party, _ spans: [StatisticsTimeline.Span], _ ledger: Ledger, _ seen: Observations) {
-    (self.party, self.ledger, self.seen) = (party, ledger, seen)
+    self.party = party
+    self.ledger = ledger
+    self.seen = seen
     processes = party.server.map { seen.diagnosedProcesses(of: $0, ledger) } ?? []
     addRoles(spans)
-    let (health, role) = (health, finalRole(after: spans.last))
+    let health = health
+    let role = finalRole(after: spans.last)
     if let last = periods.last { periods.cover(with: role.part(from: last.during.end)) }
     let partitions = recordedPartitions
     for silence in silences where !partitions.contains(where: { $0.during.overlaps(silence.during) }) {
@@ -86,7 +89,8 @@ struct ServerTimelineBuilder {
         (last.condition, last.isGuess, last.term) == (period.condition, period.isGuess, period.term),
         last.condition != .down || last.line == period.line
       {
-        (period.during, period.line) = (last.during.union(period.during), last.line)
+        period.during = last.during.union(period.during)
+        period.line = last.line
         joined.removeLast()
       }
       joined.append(period)
@@ -129,7 +133,8 @@ struct ServerTimelineBuilder {
       case (_, .learner): .learner
       default: .up
       }
-    (role.isGuess, role.claim) = (claim.isGuess, claim.id)
+    role.isGuess = claim.isGuess
+    role.claim = claim.id
     if role.condition != .up { role.term = claim.kind == .leads ? claim.says.term : last?.term }
     return role
   }
@@ -162,8 +167,10 @@ struct ServerTimelineBuilder {
   ///
   /// Followers notice the loss of a leader only after a timeout, so the last part is not even a guess.
   private func followed(_ role: Period, _ leadership: Int?) -> [Period] {
-    var (probable, unknown) = (role, role)
-    (probable.isGuess, unknown.condition) = (true, .unknown)
+    var probable = role
+    var unknown = role
+    probable.isGuess = true
+    unknown.condition = .unknown
     guard let leadership else { return [probable] }
     guard let end = seen.history.leaderships[leadership].end else {
       return [ledger.current(.leads, about: party).first?.isGuess == false ? role : probable]
@@ -267,7 +274,8 @@ struct ServerTimelineBuilder {
       var gap = gap(after: end, claim, until: until)
       // Only a claim keeps a server down until the logs end.
       if next == nil, claim == nil, !gap.isEmpty {
-        (gap[0].condition, gap[0].isGuess) = (.possiblyDown, false)
+        gap[0].condition = .possiblyDown
+        gap[0].isGuess = false
       }
       downtimes[i] = gap.first { $0.during.length > .zero }
       gaps += gap
@@ -286,10 +294,12 @@ struct ServerTimelineBuilder {
 
   /// The downtime after a process as far as its claim covers it, and the unknown rest until the next process.
   private func gap(after end: ClusterHistory.ProcessEnd, _ claim: Claim?, until next: WallTime) -> [Period] {
-    let ((earliest, latest), line) = (bounds(end.moment), end.moment.lines.last)
+    let (earliest, latest) = bounds(end.moment)
+    let line = end.moment.lines.last
     let dated = claim.flatMap { $0.isPastMoment ? nil : $0 }
     guard let shown = latest ?? earliest else { return [] }
-    let (from, to) = (dated?.during.begin ?? shown, min(claim?.during.end ?? next, next))
+    let from = dated?.during.begin ?? shown
+    let to = min(claim?.during.end ?? next, next)
     // A process that has started runs, although Raft may start much later.
     let hasStarted = claim.map(ledger.premises)?.contains { $0.kind == .started } == true
     let rest = period(hasStarted ? .unknown : .possiblyDown, to, next, line: line)
@@ -340,7 +350,7 @@ struct ServerTimelineBuilder {
 
 extension Claim {
   /// Whether it is the downtime of a series of failed starts.
-  fileprivate var isCrashLoop: Bool { (fact as? ProcessStop)?.failedStarts ?? 0 > 0 }
+  fileprivate var isCrashLoop: Bool { ((fact as? ProcessStop)?.failedStarts).isKnownAbove(0) }
 
   /// Whether the end of a process began this series of failed starts, or is one of them.
   fileprivate func covers(

@@ -22,7 +22,10 @@ struct AttemptAnalysis {
     _ clock: CommonClock, _ peers: PeerReports
   ) {
     self.lines = lines
-    (self.record, self.clock, self.peers, self.exits) = (record, clock, peers, exits)
+    self.record = record
+    self.clock = clock
+    self.peers = peers
+    self.exits = exits
     // A line that is both a panic and a stop ends only Raft.
     let stops = Set(
       record.milestones.lazy.filter { if case .stop = $0.kind { true } else { false } }.map(\.stamp.position))
@@ -45,7 +48,8 @@ struct AttemptAnalysis {
         guard twin == nil else { continue }
         let start = record.milestones[first].stamp
         if start != record.first { restart(current, at: start, place: i, recovered) }
-        (current, hasLeft) = (Attempt(start: sighting(start)), false)
+        current = Attempt(start: sighting(start))
+        hasLeft = false
       // A process that fails to start cleans up with the same lines as one that shuts down.
       case .stop where !isRequested(stamp) && nextLaunch(after: current, before: stamp) != nil: break
       case .stop
@@ -53,10 +57,13 @@ struct AttemptAnalysis {
         current.raftStopped = current.raftStopped ?? sighting(stamp)
       case .stop where current.manner == nil || hasLeft:
         hasLeft = followsRemoval(stamp)
-        (current.manner, current.ended) = (.shutdown, sighting(stamp))
+        current.manner = .shutdown
+        current.ended = sighting(stamp)
         current.serving = sighting(record.stopRequests[stamp.position] ?? stamp)
       case .crash where current.manner == nil:
-        (current.manner, current.serving, current.ended) = (.killed, sighting(stamp), sighting(stamp))
+        current.manner = .killed
+        current.serving = sighting(stamp)
+        current.ended = sighting(stamp)
       default: break
       }
     }
@@ -300,10 +307,13 @@ struct AttemptAnalysis {
   /// Ends a process at its panic.
   private func take(panic: Stamp, into process: inout Attempt, next: Stamp?) {
     let line = sighting(panic)
-    (process.manner, process.serving, process.ended) = (.fatalError, line, line)
+    process.manner = .fatalError
+    process.serving = line
+    process.ended = line
     // A runtime's message has no timestamp of its own, so the end may have come later.
     if let end = peers.end(of: record.server, after: line, until: next.flatMap { sighting($0).time }) {
-      (process.serving, process.ended) = (([line] + end.earliest.asList).latest, end.latest)
+      process.serving = ([line] + end.earliest.asList).latest
+      process.ended = end.latest
     } else if record.undatedPanics.contains(panic.position) {
       process.ended = next.map(sighting)
     }
@@ -343,7 +353,9 @@ struct AttemptAnalysis {
     if let exit { take(exit, into: &process, isDatedByPeers: seen?.latest != nil) }
     // A process that was asked to stop has shut down, also if it hung or its log lacks the last line.
     if process.manner != nil, let request = requestToStop(of: process, before: next) {
-      (process.manner, process.serving, process.isShownByPeers) = (.shutdown, sighting(request), false)
+      process.manner = .shutdown
+      process.serving = sighting(request)
+      process.isShownByPeers = false
     }
   }
 
@@ -371,7 +383,8 @@ struct AttemptAnalysis {
   /// Ends a process at its exit; peers often date that more exactly than the journal's whole seconds.
   private func take(_ exit: ProcessExit, into process: inout Attempt, isDatedByPeers: Bool) {
     process.manner = exit.mannerOfEnd
-    (process.exit, process.isShownByPeers) = (exit, false)
+    process.exit = exit
+    process.isShownByPeers = false
     let logged = sighting(exit.stamp)
     let lead = process.ended?.time.flatMap { ended in logged.time.map { $0 - ended } }
     if isDatedByPeers, lead.isAtLeast(.zero), lead.isAtMost(Thresholds.shutdown) { return }

@@ -13,10 +13,14 @@ package struct Interval: Hashable, Sendable {
   package var end: WallTime
 
   package init(_ begin: WallTime, _ end: WallTime) {
-    (self.begin, self.end) = (min(begin, end), max(begin, end))
+    self.begin = min(begin, end)
+    self.end = max(begin, end)
   }
 
-  package init(at moment: WallTime) { (begin, end) = (moment, moment) }
+  package init(at moment: WallTime) {
+    begin = moment
+    end = moment
+  }
 
   /// From the earliest of some times to the latest; nil if there are none.
   package init?(spanning times: [WallTime]) {

@@ -18,7 +18,8 @@ package struct LeaderlessReports: ServerFact {
       runs = [(denials.first, denials.last, denials.count)]
     }
     guard let first = runs.first?.first, let last = runs.last?.last else { return nil }
-    (server, count) = (record.server, runs.reduce(0) { $0 + $1.count })
+    server = record.server
+    count = runs.reduce(0) { $0 + $1.count }
     duration = DurationBounds(least: first.bounds(to: last).least, clock: server)
     lines = [first.position, last.position].uniqued
   }

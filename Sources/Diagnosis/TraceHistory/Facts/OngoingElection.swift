@@ -39,7 +39,9 @@ extension OngoingElection {
   }
 
   package init(_ server: ServerID, attempts: Int, from first: Stamp, to last: Stamp, voter: ServerID? = nil) {
-    (self.server, self.attempts, self.voter) = (server, attempts, voter)
+    self.server = server
+    self.attempts = attempts
+    self.voter = voter
     duration = DurationBounds(least: first.bounds(to: last).least, clock: voter ?? server)
     lines = [first.position, last.position].uniqued
   }

@@ -20,9 +20,14 @@ package struct ReportedProblem: ServerFact {
   /// The sum of one or more signs of one trouble.
   package init(_ signs: [Sign], of server: ServerID) {
     let sum = signs.dropFirst().reduce(into: signs[0]) { $0.extend(by: $1) }
-    (self.server, trouble, peers) = (server, sum.trouble, signs.compactMap(\.peer).uniqued)
-    (reports, total) = (sum.reports, sum.count > 0 ? sum.count : nil)
-    (longest, index, detail) = (sum.longest, sum.index, sum.detail)
+    self.server = server
+    trouble = sum.trouble
+    peers = signs.compactMap(\.peer).uniqued
+    reports = sum.reports
+    total = sum.count > 0 ? sum.count : nil
+    longest = sum.longest
+    index = sum.index
+    detail = sum.detail
     lines = [sum.longestAt.position, sum.last.position].uniqued
   }
 

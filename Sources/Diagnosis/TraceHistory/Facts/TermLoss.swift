@@ -8,7 +8,10 @@ package struct TermLoss: ServerFact {
   package var lines: [SourcePosition] = []
 
   package init(server: ServerID, before: Term, after: Term, lines: [SourcePosition]) {
-    (self.server, self.before, self.after, self.lines) = (server, before, after, lines)
+    self.server = server
+    self.before = before
+    self.after = after
+    self.lines = lines
   }
 
   package var datingLines: [SourcePosition] { Array(lines.prefix(1)) }

@@ -39,10 +39,12 @@ public struct ClusterHistory: Sendable {
   }
 
   package mutating func markReplaced() {
-    (isReplaced, finalState) = (true, FinalState(voters: finalState.voters))
+    isReplaced = true
+    finalState = FinalState(voters: finalState.voters)
     for i in shortages.indices { shortages[i].isOngoing = false }
     for i in servers.indices where servers[i].state != .down && servers[i].state != .removed {
-      (servers[i].state, servers[i].stateLine) = (.unknown, nil)
+      servers[i].state = .unknown
+      servers[i].stateLine = nil
     }
   }
 

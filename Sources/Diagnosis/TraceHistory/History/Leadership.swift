@@ -12,7 +12,9 @@ extension ClusterHistory {
       public let resets: Int
 
       package init(leader: ServerID, term: Term?, resets: Int) {
-        (self.leader, self.term, self.resets) = (leader, term, resets)
+        self.leader = leader
+        self.term = term
+        self.resets = resets
       }
     }
 

@@ -24,6 +24,7 @@ extension ClusterHistory {
 
 extension ClusterHistory.MembershipChange: ServerFact {
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
-    (lines, ownCluster) = (lines.map(move), ownCluster.map(move))
+    lines = lines.map(move)
+    ownCluster = ownCluster.map(move)
   }
 }

@@ -21,7 +21,8 @@ extension ClusterHistory {
       }
       // The two clocks may differ a little.
       if let first = self.earliest, let last = self.latest, first > last {
-        (self.earliest, self.latest) = (last, first)
+        self.earliest = last
+        self.latest = first
       }
       lines = [earliest, latest].compactMap { $0?.stamp.position }.uniqued
     }

@@ -52,7 +52,8 @@ extension ClusterHistory.Outage: Fact {
   package var datingLines: [SourcePosition] { next == nil ? lines : Array(lines.suffix(1)) }
 
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
-    (lines, end) = (lines.map(move), end.map(move))
+    lines = lines.map(move)
+    end = end.map(move)
     start.relocate(move)
   }
 }

@@ -10,7 +10,10 @@ extension ClusterHistory {
     /// Whether it ended with an error before it had worked.
     package var isFailedStart = false
 
-    package init(start: SourcePosition?, end: ProcessEnd?) { (self.start, self.end) = (start, end) }
+    package init(start: SourcePosition?, end: ProcessEnd?) {
+      self.start = start
+      self.end = end
+    }
   }
 
   /// How and when a process ended, by its own lines or by those of its peers.

@@ -24,8 +24,13 @@ extension ClusterHistory {
       isPlanned: Bool,
       isGuess: Bool
     ) {
-      (self.down, self.voters, self.lines, self.isOngoing) = (down, voters, lines, isOngoing)
-      (self.least, self.isPlanned, self.isGuess) = (least, isPlanned, isGuess)
+      self.down = down
+      self.voters = voters
+      self.lines = lines
+      self.isOngoing = isOngoing
+      self.least = least
+      self.isPlanned = isPlanned
+      self.isGuess = isGuess
     }
 
     public var hasQuorum: Bool { voters - down.count >= Quorum.majority(of: voters) }

@@ -58,7 +58,7 @@ struct DueSteps {
     addStep(of: place, stamp)
     if event.isStart { changed.insert(.office) }
     if changed.contains(.office) { noteOffice(of: place, stamp) }
-    if let shown, shown != configuration, leader ?? place == place {
+    if let shown, shown != configuration, leader.mayEqual(place) {
       use(shown, symbols)
       changed.insert(.office)
     }

@@ -96,8 +96,14 @@ package struct ProgressFailure: ServerFact {
     duration: Duration? = nil,
     request: MessageType? = nil, lines: [SourcePosition]
   ) {
-    (self.kind, self.server, self.peer, self.term, self.count) = (kind, server, peer, term, count)
-    (self.duration, self.request, self.lines) = (duration, request, lines.uniqued)
+    self.kind = kind
+    self.server = server
+    self.peer = peer
+    self.term = term
+    self.count = count
+    self.duration = duration
+    self.request = request
+    self.lines = lines.uniqued
   }
 
   init(

@@ -8,7 +8,10 @@ extension RunEnd {
     var stalls = waiting.map { stall($0.wait, at: $0.place) }
     stalls.sort { ($0.lines[0], $0.server) < ($1.lines[0], $1.server) }
     let all = stalls.map(\.server).sorted()
-    for i in stalls.indices { (stalls[i].rank, stalls[i].waiting) = (i, all) }
+    for i in stalls.indices {
+      stalls[i].rank = i
+      stalls[i].waiting = all
+    }
     return stalls
   }
 

@@ -103,7 +103,10 @@ struct Standing {
       if case .roleChanged(let new) = event.kind { role = new }
     }
     var changed: Values = []
-    if term != before.term || role != before.role { (changed, indexAtChange) = (.office, lastIndex) }
+    if term != before.term || role != before.role {
+      changed = .office
+      indexAtChange = lastIndex
+    }
     if vote != before.vote { changed.insert(.office) }
     if lastIndex != before.last || lastTerm != before.lastTerm { changed.insert(.log) }
     if commit != before.commit { changed.insert(.commit) }
@@ -117,7 +120,10 @@ struct Standing {
     role = nil
     vote = nil
     acknowledged = .zero
-    if !carriesLog { (lastIndex, lastTerm) = (nil, nil) }
+    if !carriesLog {
+      lastIndex = nil
+      lastTerm = nil
+    }
   }
 
   private mutating func observe(_ state: Observation, carriesLog: Bool) {

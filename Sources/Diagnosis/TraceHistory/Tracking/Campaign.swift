@@ -46,7 +46,8 @@ package struct Campaign {
       for milestone in history.milestones { builder.consider(milestone) }
       var own = builder.finished
       for i in own.indices.dropLast() where own[i].isApart(from: own[i + 1]) {
-        (own[i].outcome, own[i].end) = (.open, nil)
+        own[i].outcome = .open
+        own[i].end = nil
       }
       return own
     }

@@ -45,7 +45,8 @@ package struct ClockOffsets {
     for history in servers {
       let server = history.server
       for milestone in history.milestones {
-        let (time, latest) = (milestone.stamp.earliest, milestone.stamp.latest)
+        let time = milestone.stamp.earliest
+        let latest = milestone.stamp.latest
         switch milestone.kind {
         case .asked(let to, false, .known(let term), _):
           note(&sent, Sending(from: server, to: to, term: term, isRequest: true), time)

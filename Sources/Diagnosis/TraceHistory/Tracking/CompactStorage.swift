@@ -21,7 +21,11 @@ struct LineKey: Hashable {
   private let line: UInt32
   private let state: UInt32
 
-  init(_ position: SourcePosition) { (file, line, state) = (position.file, position.line, position.state) }
+  init(_ position: SourcePosition) {
+    file = position.file
+    line = position.line
+    state = position.state
+  }
 
   var position: SourcePosition { SourcePosition(file: file, line: line, state: state) }
 }

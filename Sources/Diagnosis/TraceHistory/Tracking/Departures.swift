@@ -14,7 +14,7 @@ package struct Departures {
       periods.append((Interval(begin - Thresholds.jitter, end + Thresholds.reaction), isAbrupt))
     }
     for request in record.requestsToStop { add(request, request, isAbrupt: false) }
-    for sign in record.votelessReports where sign.peer ?? record.server == record.server {
+    for sign in record.votelessReports where sign.peer.mayEqual(record.server) {
       add(sign.first, sign.first, isAbrupt: true)
     }
     for milestone in record.milestones {
@@ -43,7 +43,7 @@ package struct Departures {
     guard let period else { return false }
     return index.numbers(overlapping: period, slack: .zero).contains {
       let (during, isAbrupt) = periods[$0]
-      return during.contains(period) && (!isAbrupt || effect ?? .closed == .closed)
+      return during.contains(period) && (!isAbrupt || effect.mayEqual(.closed))
     }
   }
 }

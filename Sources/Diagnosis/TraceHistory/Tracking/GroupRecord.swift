@@ -71,7 +71,8 @@ package struct GroupRecord {
     campaigns = Campaign.all(servers)
     heardCampaigns = Campaign.heardOf(servers, besides: campaigns)
     attempts = ElectionAttempts.all(servers, besides: campaigns + heardCampaigns)
-    let (campaigns, leaderTerms) = (campaigns, leaderTerms)
+    let campaigns = campaigns
+    let leaderTerms = leaderTerms
     let elections = campaigns.indices.filter { !campaigns[$0].isPreVote }
     campaignsByServer = Dictionary(grouping: campaigns.indices) { campaigns[$0].server }
     electionsByTerm = Dictionary(grouping: elections) { campaigns[$0].term }
@@ -131,7 +132,7 @@ package struct GroupRecord {
   }
 
   /// Whether the group had a term regression, after which term numbers are ambiguous.
-  package var termsWentBack: Bool { leaderTerms.last?.turn ?? 0 > 0 }
+  package var termsWentBack: Bool { (leaderTerms.last?.turn).isKnownAbove(0) }
 
   func leaderTerms(of leader: ServerID) -> some Collection<LeaderTerm> {
     leaderTermsByLeader[leader, default: []].lazy.map { [leaderTerms] in leaderTerms[$0] }
@@ -225,7 +226,8 @@ package struct GroupRecord {
 
   private static func sorted(_ servers: Set<ServerID>, _ symbols: TraceSymbols) -> [ServerID] {
     servers.sorted { a, b in
-      let (first, second) = (symbols.displayName(a), symbols.displayName(b))
+      let first = symbols.displayName(a)
+      let second = symbols.displayName(b)
       return first == second ? symbols[a] < symbols[b] : NaturalOrder.isBefore(first, second)
     }
   }
@@ -238,7 +240,8 @@ package struct GroupRecord {
       let places = byServer[server, default: []]
       let showsTerms = places.allSatisfy { tracks[$0].firstTerm != nil }
       let own = places.sorted { a, b in
-        let (first, second) = (tracks[a].firstTerm ?? .zero, tracks[b].firstTerm ?? .zero)
+        let first = tracks[a].firstTerm ?? .zero
+        let second = tracks[b].firstTerm ?? .zero
         if showsTerms, first != second { return first < second }
         if let x = tracks[a].first?.time.value, let y = tracks[b].first?.time.value, x != y { return x < y }
         return NaturalOrder.isBefore(symbols[tracks[a].file], symbols[tracks[b].file])

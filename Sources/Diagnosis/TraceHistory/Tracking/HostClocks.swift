@@ -15,7 +15,9 @@ package struct HostClocks: Sendable {
     package var isGuess = false
 
     package init(reference: ServerID, shift: Duration, lines: [SourcePosition]) {
-      (self.reference, self.shift, self.lines) = (reference, shift, lines)
+      self.reference = reference
+      self.shift = shift
+      self.lines = lines
     }
   }
 

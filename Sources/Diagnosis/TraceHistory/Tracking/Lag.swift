@@ -9,14 +9,21 @@ package struct Lag: Hashable, Sendable {
   private var largestAt: SourcePosition
   private var lastAt: SourcePosition
 
-  init(_ stamp: Stamp) { (largestAt, lastAt) = (stamp.position, stamp.position) }
+  init(_ stamp: Stamp) {
+    largestAt = stamp.position
+    lastAt = stamp.position
+  }
 
   package var lines: [SourcePosition] { [largestAt, lastAt].uniqued }
 
   mutating func note(_ index: LogIndex, behind ahead: LogIndex, _ stamp: Stamp) {
     last = ahead > index ? Int(clamping: ahead.rawValue - index.rawValue) : 0
     lastAt = stamp.position
-    if last > largest { (largest, target, largestAt) = (last, ahead, stamp.position) }
+    if last > largest {
+      largest = last
+      target = ahead
+      largestAt = stamp.position
+    }
   }
 }
 

@@ -44,8 +44,11 @@ package struct VoterState {
   package init(
     term: Term?, votedFor: Observed<ServerID?>, leader: ServerID?, lastLog: LogEnd, logIsShown: Bool
   ) {
-    (self.term, self.votedFor, self.leader) = (term, votedFor, leader)
-    (self.lastLog, self.logIsShown) = (lastLog, logIsShown)
+    self.term = term
+    self.votedFor = votedFor
+    self.leader = leader
+    self.lastLog = lastLog
+    self.logIsShown = logIsShown
   }
 }
 

@@ -83,7 +83,8 @@ package struct ServerRecord {
     memberships += track.milestones.filter { $0.configuration != nil }
     if milestones.isEmpty, segments.isEmpty, !symbols.hasUnions {
       // These arrays are most of the memory of a long run, so they are shared if nothing in them changes.
-      (milestones, segments) = (track.milestones, track.segments)
+      milestones = track.milestones
+      segments = track.segments
     } else {
       milestones += track.milestones.map {
         Milestone(stamp: $0.stamp, term: $0.term, kind: $0.kind.renamed(canonical))
@@ -137,7 +138,9 @@ package struct ServerRecord {
     eventCount += track.eventCount
     leftOut += track.leftOut
     if track.lastLogAt != nil {
-      (lastLog, lastLogAt, hasDisk) = (track.lastLog, track.lastLogAt, track.isFromDisk)
+      lastLog = track.lastLog
+      lastLogAt = track.lastLogAt
+      hasDisk = track.isFromDisk
     }
   }
 }

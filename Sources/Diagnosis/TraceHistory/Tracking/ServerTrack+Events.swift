@@ -132,10 +132,15 @@ extension ServerTrack {
     guard let founding = hasBeenAlone ? segmentsOfProcess.firstIndex(where: \.leads) : refounding
     else { return }
     process.ownClusters[stamp.position] = segments[founding].begin.position
-    (shown, process.stopRequest) = (ShownState(), nil)
+    shown = ShownState()
+    process.stopRequest = nil
     let wasMember = segmentsOfProcess[..<founding].contains { !$0.leader.mayEqual(server) }
     guard let begin = wasMember ? startOfMember(before: founding) : process.begin else {
-      (segments, milestones, eventCount, first, firstTerm) = ([], [], 0, nil, nil)
+      segments = []
+      milestones = []
+      eventCount = 0
+      first = nil
+      firstTerm = nil
       return
     }
     var segment = Segment(isUp: true, at: segments[begin.segment].begin)
@@ -173,7 +178,8 @@ extension ServerTrack {
       if segments.count > 1 { segments[segments.count - 2].end = stamp }
     } else {
       settleStop()
-      (process.stopRequest, denials) = (nil, nil)
+      process.stopRequest = nil
+      denials = nil
       add(.start(recovered: recovered), stamp)
       if eventCount > 1 {
         segments[segments.count - 1].end(withStart: stamp)

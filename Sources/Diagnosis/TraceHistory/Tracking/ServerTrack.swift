@@ -107,7 +107,12 @@ package struct ServerTrack {
   }
 
   /// Frees the largest parts, which the analysis of other groups does not need.
-  mutating func releaseHistory() { (segments, milestones, contacts, named) = ([], [], Contacts(), []) }
+  mutating func releaseHistory() {
+    segments = []
+    milestones = []
+    contacts = Contacts()
+    named = []
+  }
 
   /// - Parameter symptom: how a connection failed, if the event reports that.
   mutating func consider(_ event: TraceEvent, symptom: Cause.Effect? = nil) {

@@ -25,9 +25,14 @@ package struct Sign {
   var isPrompt = true
 
   package init(_ report: TroubleReport, _ stamp: Stamp) {
-    (trouble, peer) = (report.trouble, report.peer.value)
-    (first, last, longestAt) = (stamp, stamp, stamp)
-    (count, index, detail) = (report.count.value ?? 0, report.index.value, report.detail.value)
+    trouble = report.trouble
+    peer = report.peer.value
+    first = stamp
+    last = stamp
+    longestAt = stamp
+    count = report.count.value ?? 0
+    index = report.index.value
+    detail = report.detail.value
     longest = report.duration.value.map { .nanoseconds(Int64(clamping: $0)) }
     silence = report.trouble == .peerUnreachable ? longest : nil
   }
@@ -58,12 +63,14 @@ package struct Sign {
   /// Adds the lines of a sign that began later.
   mutating func extend(by later: Sign) {
     if later.last.position.file != last.position.file || later.last.position >= last.position {
-      (last, detail) = (later.last, later.detail ?? detail)
+      last = later.last
+      detail = later.detail ?? detail
     }
     reports += later.reports
     count = later.votesNeeded ?? Int(clamping: Int128(count) + Int128(later.count))
     if let duration = later.longest, !longest.isAtLeast(duration) {
-      (longest, longestAt) = (duration, later.longestAt)
+      longest = duration
+      longestAt = later.longestAt
     }
   }
 }

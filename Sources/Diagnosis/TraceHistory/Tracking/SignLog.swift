@@ -62,7 +62,8 @@ package struct SignLog {
       leftOut += 1
       return
     }
-    (latest[key], previous) = (all.count, all.count)
+    latest[key] = all.count
+    previous = all.count
     all.append(sign)
   }
 
@@ -70,7 +71,8 @@ package struct SignLog {
     let older = Set(all.indices.filter { all[$0].isLinkFailure }.prefix(linkCount / 2))
     leftOut += older.reduce(0) { $0 + all[$1].reports }
     all = all.indices.filter { !older.contains($0) }.map { all[$0] }
-    (linkCount, latest) = (linkCount - older.count, [:])
+    linkCount = linkCount - older.count
+    latest = [:]
   }
 }
 

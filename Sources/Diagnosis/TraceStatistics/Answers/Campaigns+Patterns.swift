@@ -12,7 +12,7 @@ extension Campaigns {
         guard case .decided(let vote, let state) = milestone.kind, !vote.isGranted, !vote.isPreVote,
           vote.candidate != history.server, state.votedFor == .known(history.server),
           let term = vote.term.value,
-          state.term ?? term == term, let logs = milestone.comparison, logs.ownLog.index.isKnown,
+          state.term.mayEqual(term), let logs = milestone.comparison, logs.ownLog.index.isKnown,
           logs.ownLog == logs.candidateLog
         else { continue }
         if lines[term] == nil { lines[term] = milestone.stamp.position }
@@ -35,7 +35,8 @@ extension Campaigns {
       if runs.last?.last?.next == term { runs[runs.count - 1].append(term) } else { runs.append([term]) }
     }
     guard let terms = runs.max(by: { $0.count < $1.count }), terms.count > 2 else { return nil }
-    let (first, last) = (terms[0], terms[terms.count - 1])
+    let first = terms[0]
+    let last = terms[terms.count - 1]
     return SplitVotes(
       count: terms.count, first: first, last: last, showsRejections: false,
       lines: [first, last].compactMap { group.elections(in: $0).first?.begin.position })

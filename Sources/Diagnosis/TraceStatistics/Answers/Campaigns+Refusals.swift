@@ -76,7 +76,8 @@ extension Campaigns {
 
   /// Whether the candidate's log was less up-to-date than the voter's.
   func isStale(_ refusal: Refusal) -> Bool {
-    let (own, other) = (refusal.candidateLog, refusal.state.lastLog)
+    let own = refusal.candidateLog
+    let other = refusal.state.lastLog
     if own.isCertainlyBehind(other) { return true }
     // A rejection that logs nothing but the two last indices was decided by comparing them.
     guard !refusal.vote.isGranted, !own.term.isKnown, !other.term.isKnown, refusal.state.leader == nil,

@@ -79,7 +79,8 @@ struct Campaigns {
     if case .open = campaign.outcome, failure.cause != .lostToAnother {
       failure.isOpen = true
       if !campaign.asked.isEmpty {
-        (failure.votes, failure.asked) = (campaign.granted.count + 1, voterCount(ofOpen: campaign))
+        failure.votes = campaign.granted.count + 1
+        failure.asked = voterCount(ofOpen: campaign)
       }
     }
     return failure
@@ -139,7 +140,8 @@ struct Campaigns {
       let refusers = Set(campaign.refused.map(\.voter)).union(decisions.map(\.voter))
       if refusers.count > failure.others.count { log.rejections = refusers.count }
       if stale.state.lastLog.term != stale.vote.lastLogTerm {
-        (log.term, log.voterTerm) = (stale.vote.lastLogTerm.value, stale.state.lastLog.term.value)
+        log.term = stale.vote.lastLogTerm.value
+        log.voterTerm = stale.state.lastLog.term.value
       }
       failure.staleLog = log
       return
@@ -213,7 +215,8 @@ extension Campaigns.Refusal {
 
 extension FailedCampaign {
   fileprivate mutating func blame(_ cause: Cause, on servers: [ServerID], at stamps: [Stamp]) {
-    (self.cause, others) = (cause, servers.uniqued)
+    self.cause = cause
+    others = servers.uniqued
     lines += stamps.map(\.position)
   }
 }

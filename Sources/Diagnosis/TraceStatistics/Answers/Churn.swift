@@ -12,7 +12,8 @@ struct Churn {
 
     init?(_ end: ClusterHistory.LeadershipEnd) {
       guard end.successor != nil, let election = end.lines.last else { return nil }
-      (reason, self.election) = (end.reason, election)
+      reason = end.reason
+      self.election = election
     }
   }
 

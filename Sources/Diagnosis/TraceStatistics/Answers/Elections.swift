@@ -27,7 +27,8 @@ struct Elections {
     let count = ElectionCount(
       leaders: leaders.count, elections: showsOnlyAttempts ? nil : elections,
       preVoteRounds: preVotes)
-    let (storm, logs) = (storm(), ElectionYield(group))
+    let storm = storm()
+    let logs = ElectionYield(group)
     let wins = Dictionary(grouping: leaders, by: \.leader)
     let winners = group.participants.compactMap { server in
       wins[server].map { ElectionWins(server: server, count: $0.count, lines: $0[0].line.asList) }
@@ -146,7 +147,8 @@ struct Elections {
       {
         count = Int(step) - excused.count(between: latest, and: term)
       }
-      (latest, latestRise) = (term, segment.begin)
+      latest = term
+      latestRise = segment.begin
       if excused.dropFirst(excused.partitioningIndex { $0 >= term }).first != term,
         group.period.overlaps([segment.begin.position])
       {
@@ -185,7 +187,8 @@ struct Elections {
     guard let best else { return nil }
     let terms = rises[best.from].term...rises[best.to].term
     let candidates = group.allCampaigns.filter { $0.electionTerm.map(terms.contains) == true }.map(\.server)
-    let (first, last) = (rises[best.from], rises[best.to])
+    let first = rises[best.from]
+    let last = rises[best.to]
     let isAlone = candidates.count >= best.count && Set(candidates).count == 1
     return ElectionStorm(
       server: history.server, count: best.count, first: first.term, last: last.term,

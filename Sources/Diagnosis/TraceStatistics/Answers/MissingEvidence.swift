@@ -47,7 +47,8 @@ struct MissingEvidence {
 
   private func remarks(_ record: ServerRecord) -> [any Fact] {
     var facts: [any Fact] = []
-    let (server, times) = (record.server, record.times)
+    let server = record.server
+    let times = record.times
     func add(_ kind: InputFlaw.Kind, at line: SourcePosition? = nil) {
       facts.append(InputFlaw(kind: kind, subject: server, lines: line.asList))
     }

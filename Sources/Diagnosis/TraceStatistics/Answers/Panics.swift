@@ -29,7 +29,7 @@ struct Panics {
     guard let start, case .start(let recovered) = start.kind else { return fact }
     // One line can report both the start and the panic.
     fact.lines = [panic.first.position, start.stamp.position].uniqued
-    fact.wereMissingAtStart = fact.lines.count == 1 || recovered.lastHeldIndex ?? index < index
+    fact.wereMissingAtStart = fact.lines.count == 1 || recovered.lastHeldIndex.isKnownBelow(index)
     return fact
   }
 }

@@ -92,7 +92,8 @@ struct Reachability {
       if !silent.isEmpty { runs[runs.count - 1].append((campaign, silent)) }
     }
     return runs.filter { $0.count > 1 }.map { run in
-      let (first, last) = (run[0].campaign.begin, run[run.count - 1].campaign)
+      let first = run[0].campaign.begin
+      let last = run[run.count - 1].campaign
       let end = last.end ?? last.begin
       return Isolation(
         server: record.server, attempts: run.count, asked: run.flatMap(\.silent).uniqued,

@@ -24,7 +24,8 @@ extension StatisticsReport.Group {
     get {
       assignedLeaders
         ?? shownLeaderships.compactMap { index in
-          let (leadership, change) = (history.leaderships[index], history.change(before: index))
+          let leadership = history.leaderships[index]
+          let change = history.change(before: index)
           guard let term = leadership.term else { return nil }
           return ElectedLeader(
             leader: leadership.leader, term: term, elected: leadership.start,

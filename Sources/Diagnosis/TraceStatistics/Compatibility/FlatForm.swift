@@ -18,7 +18,8 @@ struct FlatForm: Sendable {
 extension Finding {
   package init(_ fact: any Fact) {
     self = FlatForm.of(fact)?.finding(fact) ?? Finding(kind: .troubled)
-    (server, evidence) = (fact.subject, fact.lines)
+    server = fact.subject
+    evidence = fact.lines
     if !(fact is Finding) { origin.fact = fact }
   }
 

@@ -17,9 +17,14 @@ extension StatisticsTimeline {
         let bounds = [max(down.during.begin, gap.begin), down.during.end].map {
           Stamp(position: line, time: .known($0 - shift))
         }
-        var (unknown, rest) = (span, span)
-        (unknown.state, unknown.begin, unknown.end) = (.unknown, isLast ? span.end : span.begin, bounds[0])
-        (rest.state, rest.begin, rest.end) = (.down, bounds[0], isLast ? bounds[1] : span.end)
+        var unknown = span
+        var rest = span
+        unknown.state = .unknown
+        unknown.begin = isLast ? span.end : span.begin
+        unknown.end = bounds[0]
+        rest.state = .down
+        rest.begin = bounds[0]
+        rest.end = isLast ? bounds[1] : span.end
         return (isLast ? [span] : []) + [unknown, rest].filter { $0.begin.time != $0.end.time }
       }
     }

@@ -9,8 +9,10 @@ package struct LifetimeBeginning: Fact {
 
   init(_ lifetime: ClusterLifetime) {
     let beginnings = lifetime.beginnings.sorted(byTime: \.position.time)
-    (origin, number) = (lifetime.origin, lifetime.number)
-    (servers, lines) = (beginnings.map(\.server).uniqued, beginnings.map(\.position))
+    origin = lifetime.origin
+    number = lifetime.number
+    servers = beginnings.map(\.server).uniqued
+    lines = beginnings.map(\.position)
   }
 
   package var subject: ServerID? { servers.first }

@@ -11,9 +11,12 @@ package struct RecoveryLoss: ServerFact {
   package var returning: [ServerID]
 
   init(_ loss: ClusterLifetime.Loss, returning: [ServerID]) {
-    (self.loss, self.returning) = (loss, returning)
+    self.loss = loss
+    self.returning = returning
     switch loss {
-    case .entries(_, let line), .terms(_, let line): (server, lines) = (line.server, [line.position])
+    case .entries(_, let line), .terms(_, let line):
+      server = line.server
+      lines = [line.position]
     }
   }
 

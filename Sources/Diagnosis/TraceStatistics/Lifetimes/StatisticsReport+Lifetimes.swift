@@ -43,7 +43,8 @@ extension StatisticsReport.Group {
     for i in ended.problems.indices where ended.problems[i].status == .ongoing {
       ended.problems[i].status = .lapsed
     }
-    (ended.survivor, ended.missingLogs) = (nil, [])
+    ended.survivor = nil
+    ended.missingLogs = []
     situation = ended
   }
 }

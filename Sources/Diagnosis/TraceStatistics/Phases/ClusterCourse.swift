@@ -59,7 +59,10 @@ package struct ClusterCourse: Sendable {
     }
     guard let last = end(of: group), let ledger = group.ledger else { return nil }
     self.ledger = ledger
-    (self.group, self.clusters, self.groups, self.open) = (group, clusters, statistics.groups, open)
+    self.group = group
+    self.clusters = clusters
+    self.groups = statistics.groups
+    self.open = open
     var ownPhases = [group.group: last]
     for other in clusters.prefix(Thresholds.clockServers) where other.group != group.group {
       ownPhases[other.group] = end(of: other)
@@ -72,7 +75,8 @@ package struct ClusterCourse: Sendable {
       let joined = open.isAboutStray ? clusters.max { $0.logs.count < $1.logs.count } : nil
       (phases, faults) = Self.phases(endingWith: last, of: joined ?? group, among: all, blindness, symbols)
     } else {
-      (phases, faults) = ([last], last.faults)
+      phases = [last]
+      faults = last.faults
     }
     bounds = statistics.period
     guard let until = bounds.until else { return }
@@ -122,7 +126,8 @@ package struct ClusterCourse: Sendable {
     endingWith last: Phase, of main: StatisticsReport.Group, among all: [StatisticsReport.Group],
     _ blindness: Phase.Blindness?, _ symbols: TraceSymbols
   ) -> (phases: [Phase], faults: [ClusterFault]) {
-    var (phases, faults) = ([last], [ClusterFault]())
+    var phases = [last]
+    var faults = [ClusterFault]()
     var lifetime: StatisticsReport.Group? = main
     while let group = lifetime, let ledger = group.ledger {
       let isLast = group.group == main.group
@@ -181,6 +186,7 @@ extension Phase {
     guard let worst = outages.last ?? within.last, let other = worst.state, other < state ?? .noFault else {
       return
     }
-    (faults, leader) = (faults + worst.faults, worst.leader)
+    faults = faults + worst.faults
+    leader = worst.leader
   }
 }

@@ -217,7 +217,8 @@ extension StatisticsReport.Group {
       time.map { time in changes.partitioningIndex { $0.lines.latest.isAfter(time) } } ?? changes.count
     let kinds = Dictionary(changes[..<count].map { ($0.server, $0.kind) }) { $1 }
     let next = Dictionary(changes[count...].map { ($0.server, $0.kind) }) { first, _ in first }
-    var (voters, learners): ([Party], [Party]) = ([], [])
+    var voters: [Party] = []
+    var learners: [Party] = []
     for server in history.servers.map(\.id) {
       let isLearner = [.addedAsLearner, .demoted].contains(kinds[server])
       // A server whose next change takes its vote away has one until then.

@@ -44,7 +44,8 @@ package struct OpenFindings: Sendable {
       }
     }
     open = Self.withoutEchoes(open.sorted { $0.rankWithStraysFirst < $1.rankWithStraysFirst })
-    (incidents, symptoms) = (open.filter { !$0.isSymptom }, open.filter(\.isSymptom))
+    incidents = open.filter { !$0.isSymptom }
+    symptoms = open.filter(\.isSymptom)
     let groups = Dictionary((statistics.groups + clusters).map { ($0.group, $0) }) { first, _ in first }
     for warning in warnings where !(warning.facts[0] is Incident) { add(warning, of: groups[warning.group]) }
     errors = clusters.filter { !$0.history.isReplaced }.flatMap(openErrors)
@@ -107,7 +108,8 @@ package struct OpenFindings: Sendable {
   }
 
   private mutating func add(_ warning: ClusterWarning, of group: StatisticsReport.Group?) {
-    let (kind, last) = (warning.kind, warning.evidence.latest)
+    let kind = warning.kind
+    let last = warning.evidence.latest
     guard !incidents.contains(where: { $0.restates(kind) }) else { return }
     // A program announces a recovery before it reads the file.
     if kind == .forcedMembership, incidents.contains(where: { $0.cause == Cause.recoveryFailed }) { return }
@@ -138,7 +140,8 @@ package struct OpenFindings: Sendable {
 
   /// An election ends the trouble before it, unless the trouble is that there are so many, or that a follower is stuck.
   private func outlasts(_ warning: ClusterWarning, electionAt elected: WallTime) -> Bool {
-    let (kind, last) = (warning.kind, warning.evidence.latest)
+    let kind = warning.kind
+    let last = warning.evidence.latest
     guard kind != .leaderCrashes else { return false }
     if kind.category == .noProgress { return mayPersist(lastSeen: last, within: Thresholds.retry) }
     guard kind == .leaderChurn || last.isAfter(elected + Thresholds.reaction) else { return false }

@@ -24,7 +24,8 @@ struct PhaseSweep {
   ///   - open: the faults of the last phase, which began earlier.
   ///   - blindness: why no fault would have shown at any time.
   init(_ group: StatisticsReport.Group, _ ledger: Ledger, open: [ClusterFault], blindness: Phase.Blindness?) {
-    (self.group, self.blindness) = (group, blindness)
+    self.group = group
+    self.blindness = blindness
     let ended = Self.endedFaults(in: group, ledger).map { Self.covering($0, ledger) }
     let stated = (ended + open.flatMap { $0.parts(ledger) }).map { Self.backdated($0, ledger) }
     faults = (stated + Self.stalledLeaders(in: group.group, ledger, besides: stated)).sorted(byTime: \.began)
@@ -111,14 +112,15 @@ struct PhaseSweep {
       $0.union($1.during)
     }
     var fault = fault
-    (fault.began, fault.ended) = (whole.begin, whole.end)
+    fault.began = whole.begin
+    fault.ended = whole.end
     return fault
   }
 
   /// Peers report a failed link late, so it begins no later than the election that it caused.
   private static func backdated(_ fault: ClusterFault, _ ledger: Ledger) -> ClusterFault {
     guard fault.effect == .takesOut, fault.servers.count == 1, let began = fault.began,
-      fault.cause?.effect ?? .silent == .silent
+      (fault.cause?.effect).mayEqual(.silent)
     else { return fault }
     let before = Interval(began - Thresholds.retry, began)
     let server = fault.servers[0]
@@ -150,7 +152,8 @@ struct PhaseSweep {
       faults.compactMap(\.began) + faults.compactMap(\.ended) + leaders.map(\.during.begin) + changes
       + (doubts.map(\.during) + commonStops).flatMap { [$0.begin, $0.end] }
     let times = Set(all + [first]).filter { $0 >= first && $0 < end }.sorted()
-    var (active, waiting): ([ClusterFault], ArraySlice<ClusterFault>) = ([], faults[...])
+    var active: [ClusterFault] = []
+    var waiting: ArraySlice<ClusterFault> = faults[...]
     var members = group.members(at: first)
     let changeTimes = Set(changes)
     return zip(times, times.dropFirst() + [end]).map { begin, next in

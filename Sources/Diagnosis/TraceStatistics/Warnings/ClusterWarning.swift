@@ -12,7 +12,10 @@ public struct ClusterWarning: Hashable, Sendable {
   package internal(set) var isRepairWithheld = false
 
   package init(_ kind: WarningKind, group: GroupID, facts: [any Fact], claims: [Claim] = []) {
-    (self.kind, self.group, self.facts, self.claims) = (kind, group, facts, claims)
+    self.kind = kind
+    self.group = group
+    self.facts = facts
+    self.claims = claims
   }
 
   /// The servers that the facts are about, without repetitions.

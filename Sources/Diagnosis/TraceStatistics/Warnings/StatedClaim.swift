@@ -9,7 +9,8 @@ package struct StatedClaim: Fact {
     let grounds = ledger.derivation(of: [claim]).filter {
       ![.logShows, .clocksAgree, .clockOffset].contains($0.kind)
     }
-    (self.claim, lines) = (claim, grounds.reversed().flatMap(\.lines).uniqued)
+    self.claim = claim
+    lines = grounds.reversed().flatMap(\.lines).uniqued
   }
 
   package var subject: ServerID? { claim.kind == .noQuorum ? nil : claim.subject?.server }

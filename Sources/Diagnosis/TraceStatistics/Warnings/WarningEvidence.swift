@@ -15,7 +15,8 @@ struct WarningEvidence {
     _ group: GroupRecord, _ diagnosis: GroupDiagnosis, _ answers: [StatisticsAnswer],
     incidents: [Incident]
   ) {
-    (self.answers, self.incidents) = (answers, incidents)
+    self.answers = answers
+    self.incidents = incidents
     self.group = group
     self.diagnosis = diagnosis
     for (i, answer) in answers.enumerated() {

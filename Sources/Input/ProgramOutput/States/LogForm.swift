@@ -45,7 +45,7 @@ enum LogForm {
 
   /// Term 0 counts only before the first real term, and with a command: the unused places of an array are blank.
   private static func haveTerms(_ entries: ArraySlice<EntryLayout.Entry>) -> Bool {
-    entries.drop { $0.term == 0 && !$0.isBlank }.allSatisfy { $0.term ?? 0 > 0 }
+    entries.drop { $0.term == 0 && !$0.isBlank }.allSatisfy { $0.term.isKnownAbove(0) }
   }
 }
 
@@ -64,7 +64,8 @@ struct LogBrackets {
     }
     let groups = Dictionary(grouping: lists, by: \.opening)
     usual = groups.max { ($0.value.count, $0.key ?? 0) < ($1.value.count, $1.key ?? 0) }.map { $0.key }
-    hidesEntries = lists.isEmpty && records.contains { $0[.commitIndex] ?? 0 > 0 && !$0.has(.logOffset) }
+    hidesEntries =
+      lists.isEmpty && records.contains { $0[.commitIndex].isKnownAbove(0) && !$0.has(.logOffset) }
   }
 
   func admit(_ list: PrintedList) -> Bool {

@@ -27,7 +27,7 @@ struct LogNumbering {
     for field in [FieldMeaning.commitIndex, .appliedIndex, .lastIndex, .logOffset] where record[field] == -1 {
       negativeFields.insert(field)
     }
-    if record[.lastIndex] == 0, record[.lastTerm] ?? 0 > 0 { hasEntryZero = true }
+    if record[.lastIndex] == 0, record[.lastTerm].isKnownAbove(0) { hasEntryZero = true }
     if let key = record.field(.commitIndex)?.key, key !== latestCommitKey {
       latestCommitKey = key
       if key.name.lowercased().contains("len") { countsCommitted = true }

@@ -76,7 +76,7 @@ struct PrintedLogs {
     let kept = latest[record.server, default: LatestLog()].update(to: list, usesCommas: usesCommas) {
       printed in
       var entry = layout.entry(printed, symbols)
-      if lacksSentinel { entry.mayBeSentinel = entry.term ?? 0 < 0 }
+      if lacksSentinel { entry.mayBeSentinel = entry.term.isKnownBelow(0) }
       entry.term = entry.term.map { $0 + termShift }
       return form == .lengths ? EntryLayout.Entry.unread : entry
     }

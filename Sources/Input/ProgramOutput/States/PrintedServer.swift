@@ -116,7 +116,8 @@ struct PrintedServer {
     reading.hidesCommands = log.last.map { $0.hidesCommand && !$0.mayBeSentinel } ?? false
     entries = log
     guard let first else {
-      let lacksCommitted = states.numbering.index(.commitIndex, of: new) ?? 0 > 0 && !new.has(.logOffset)
+      let lacksCommitted =
+        states.numbering.index(.commitIndex, of: new).isKnownAbove(0) && !new.has(.logOffset)
       return reading.hasUnplacedLog = lacksCommitted || !log.allSatisfy(\.mayBeSentinel)
     }
     // After a compaction, the sentinel stands for the snapshot, and need not have its term or its command.

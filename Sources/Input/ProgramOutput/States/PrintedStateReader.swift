@@ -167,7 +167,7 @@ package struct PrintedStateReader: TraceReader {
     guard let first = records.first else { return false }
     defer { followsHeading = false }
     guard let term = first[.term], term <= 1, !first.namesRestart else { return false }
-    if followsHeading, first[.commitIndex] ?? 0 <= 0, !continuesRun(first) { return true }
+    if followsHeading, first[.commitIndex].mayBeAtMost(0), !continuesRun(first) { return true }
     guard term < servers[owner(of: first)]?.record[.term] ?? term else { return false }
     if servers.count == 1 { mayHideRun = true }
     var falls: [LineOwner: Bool] = [:]
@@ -186,7 +186,7 @@ package struct PrintedStateReader: TraceReader {
       previous.value(.vote) == record.value(.vote), record.role != .candidate
     else { return false }
     let hasVote = record.value(.vote)?.serverName.flatMap(states.server) != nil
-    let hasEntries = states.logs.entries(of: record)?.last?.term ?? 0 > 0
+    let hasEntries = (states.logs.entries(of: record)?.last?.term).isKnownAbove(0)
     let keepsStanding = previous.role == record.role && previous[.commitIndex] == record[.commitIndex]
     let keepsLog = previous.value(.log) == record.value(.log)
     return keepsStanding && (hasVote || hasEntries) || keepsLog && hasEntries

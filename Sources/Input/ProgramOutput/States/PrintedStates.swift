@@ -272,7 +272,7 @@ package final class PrintedStates {
     for (number, place, printed) in newEntries {
       let fields = logs.layout.unknownFields(of: printed)
       guard !fields.isEmpty, case let entry = logs.layout.entry(printed),
-        entry.index != nil || records[number][.logOffset] ?? 0 <= 0
+        entry.index != nil || records[number][.logOffset].mayBeAtMost(0)
       else { continue }
       agreement.add(fields, of: entry, at: place, server: records[number].server, record: number)
     }
@@ -336,7 +336,7 @@ package final class PrintedStates {
     return zip(records, logs).contains { record, log in
       guard let log, let first = log.first, first.mayBeSentinel, !first.isBlank, first.term == termShift
       else { return false }
-      let commitsAll = log.count > 1 && record[.commitIndex] == log.count && record[.logOffset] ?? 0 <= 0
+      let commitsAll = log.count > 1 && record[.commitIndex] == log.count && record[.logOffset].mayBeAtMost(0)
       return termShift > 0 || record.role == .leader && commitsAll
     }
   }

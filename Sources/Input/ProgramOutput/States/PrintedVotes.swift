@@ -86,7 +86,7 @@ struct PrintedVotes {
         ?? true
       if record.role != .candidate { beforeCampaign[server] = record }
       guard record.role == .leader || record.role == .candidate && hasVotedAnew,
-        let vote = record.value(.vote), vote != blank, vote.number ?? 0 >= 0,
+        let vote = record.value(.vote), vote != blank, vote.number.mayBeAtLeast(0),
         let name = vote.serverName, !VoteText.meansNobody(name), name.lowercased() != "true"
       else { continue }
       ownNames[server, default: []].insert(name)

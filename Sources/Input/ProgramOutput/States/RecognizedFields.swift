@@ -62,7 +62,7 @@ struct RecognizedFields {
 
   private func emptyCell(of record: StateRecord) -> FieldKey? {
     var needed: [FieldMeaning] = [.term, .role, .isLeader]
-    if record[.logOffset] ?? 0 <= 0 { needed.append(.log) }
+    if record[.logOffset].mayBeAtMost(0) { needed.append(.log) }
     if numbersFirstCommit { needed.append(.commitIndex) }
     return needed.lazy.filter { !record.has($0) && !($0 == .log && record.has(.logLength)) }
       .compactMap { usual[$0] }.first

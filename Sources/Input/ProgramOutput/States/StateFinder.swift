@@ -117,7 +117,7 @@ final class StateFinder {
     if own.isState, own.server != nil, own.rivals.isEmpty { return [own] }
     var members = listed(in: printed)
     if members.isEmpty { members = named(in: printed) }
-    let isOwn = own.isState && (own.server != nil || own.field(.role)?.key.depth ?? 1 == 1)
+    let isOwn = own.isState && (own.server != nil || (own.field(.role)?.key.depth).mayEqual(1))
     guard members.count > 1 || !members.isEmpty && !isOwn else {
       let isCut = own.isTorn && own.fields.count > 1
       return own.isState || own.resemblesState || isCut || recognized.areShown(by: own) ? [own] : []

@@ -49,7 +49,7 @@ struct StateNotebook {
       if log.entries.count > 1 || !states.logs.lacksSentinel, log.entries.last?.term == .unknown {
         notes.lacksEntryTerms = true
       }
-      if record[.commitIndex] ?? 0 > 0, states.numbering.isCommitOpen { notes.isCommitOpen = true }
+      if record[.commitIndex].isKnownAbove(0), states.numbering.isCommitOpen { notes.isCommitOpen = true }
     }
     tally.printedStates = notes
   }

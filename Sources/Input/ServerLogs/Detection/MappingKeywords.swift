@@ -21,7 +21,8 @@ struct MappingKeywords: Sendable {
 
   init(_ files: [[UInt8]]) {
     precondition(files.count <= UInt64.bitWidth, "each mapping has a bit")
-    var (keywords, meanings): ([ArraySlice<UInt8>], [Hits]) = ([], [])
+    var keywords: [ArraySlice<UInt8>] = []
+    var meanings: [Hits] = []
     for (number, yaml) in files.enumerated() {
       yaml.withUnsafeBufferPointer { text in
         var scanner = Scanner(yaml: text)
@@ -32,7 +33,8 @@ struct MappingKeywords: Sendable {
         }
       }
     }
-    (search, self.meanings) = (KeywordSearch(keywords), meanings)
+    search = KeywordSearch(keywords)
+    self.meanings = meanings
   }
 
   func hits(in line: Span<UInt8>) -> Hits {
@@ -90,9 +92,13 @@ struct MappingKeywords: Sendable {
 
     /// Consumes a quoted template and returns its longest run of literal bytes that no logger escapes.
     private mutating func longestLiteral(before quote: UInt8) -> Range<Int> {
-      var (longestStart, longestEnd, start, isInPlaceholder) = (0, 0, position, false)
+      var longestStart = 0
+      var longestEnd = 0
+      var start = position
+      var isInPlaceholder = false
       while position < yaml.count, yaml[position] != UInt8(ascii: "\n") {
-        let (byte, next) = (yaml[position], position + 1 < yaml.count ? yaml[position + 1] : 0)
+        let byte = yaml[position]
+        let next = position + 1 < yaml.count ? yaml[position + 1] : 0
         position += 1
         if byte == quote, quote != UInt8(ascii: "'") || next != quote { break }
         if byte == quote || byte == UInt8(ascii: "\\") && quote == UInt8(ascii: "\"") {
@@ -102,7 +108,10 @@ struct MappingKeywords: Sendable {
         } else if isInPlaceholder {
           isInPlaceholder = byte != UInt8(ascii: "}")
         } else if byte.isNeverEscaped {
-          if position - start > longestEnd - longestStart { (longestStart, longestEnd) = (start, position) }
+          if position - start > longestEnd - longestStart {
+            longestStart = start
+            longestEnd = position
+          }
           continue
         }
         start = position

@@ -13,7 +13,10 @@ package struct RoutineLog {
     var isOlder = false
 
     init(_ lines: LineReader) {
-      var (count, dated, signed, logged) = (0, 0, 0, 0)
+      var count = 0
+      var dated = 0
+      var signed = 0
+      var logged = 0
       var search = FormatSearch()
       lines.forEachLine { line, origin in
         let hasTime = origin.time != nil || LineHeader.timestamp(of: line) != nil
@@ -45,9 +48,12 @@ package struct RoutineLog {
     let first = Sample(lines.preview())
     if let program = first.signs.program, first.isDated || first.hasOwnLines || LogEvidence.hasErrors(prefix)
     {
-      (self.program, self.prefix, isOlder) = (program, prefix, first.isOlder)
+      self.program = program
+      self.prefix = prefix
+      isOlder = first.isOlder
     } else if let later = whole().map(Sample.init), later.hasOwnLines, let program = later.signs.program {
-      (self.program, self.prefix) = (program, later.text)
+      self.program = program
+      self.prefix = later.text
     } else {
       return nil
     }

@@ -74,7 +74,8 @@ struct ErrorLog {
     self.isTagged = isTagged
     filter = known.causes ?? .builtIn
     signs = ProgramSigns(among: known.programs ?? Program.all)
-    (errors.habits, errors.advice) = (known.habits, known.advice)
+    errors.habits = known.habits
+    errors.advice = known.advice
   }
 
   /// The errors so far, with the first and the last line of the file.
@@ -184,7 +185,8 @@ struct ErrorLog {
 
   /// The candidate for a line that the mapping reads as a failed start, which is fatal whatever level it states.
   mutating func failedStart(_ candidate: Candidate?) -> Candidate {
-    (continuationsLeft, isLastErrorFatal) = (Self.continuationMaximum, true)
+    continuationsLeft = Self.continuationMaximum
+    isLastErrorFatal = true
     return Candidate(
       level: .fatal, headerEnd: candidate?.headerEnd ?? 0, hasNoLevel: false, continuesFatalError: false)
   }
@@ -315,9 +317,9 @@ struct ErrorLog {
 
   private mutating func count(_ place: Int, _ line: ErrorGroup.Line, duration: Duration?) {
     errors.lineCount += 1
-    let (level, cause, server) = (
-      errors.groups[place].level, errors.groups[place].match?.cause, errors.groups[place].server
-    )
+    let level = errors.groups[place].level
+    let cause = errors.groups[place].match?.cause
+    let server = errors.groups[place].server
     guard let time = line.time, cause?.isProblem ?? true, level > .routine || cause?.measure != nil else {
       return
     }

@@ -36,7 +36,8 @@ struct ErrorMessage {
       (text, fields) = parts
     } else {
       let start = LineHeader.startOfMessage(in: line, after: min(headerEnd, line.count))
-      (text, fields) = (Self.cleaned(Self.withoutLoggerName(line[start...])), [])
+      text = Self.cleaned(Self.withoutLoggerName(line[start...]))
+      fields = []
     }
   }
 
@@ -54,7 +55,8 @@ struct ErrorMessage {
 
   private static func parts(of line: KeyedLine) -> (text: [UInt8], fields: [UInt8])? {
     guard let messageKey = line.messageKey else { return nil }
-    var (errors, others): ([[UInt8]], [[UInt8]]) = ([], [])
+    var errors: [[UInt8]] = []
+    var others: [[UInt8]] = []
     // The fields that the message speaks of, such as `peer-cluster-id` in "cluster ID mismatch", are the ones to quote.
     var mentioned: [[UInt8]] = []
     let topic = Array(String(decoding: line.value(of: messageKey) ?? [], as: UTF8.self).lowercased().utf8)
@@ -63,7 +65,8 @@ struct ErrorMessage {
       let path = key.lowercased().split(separator: ".").map { String($0.drop { $0 == "@" }) }
       guard let name = path.last, !headerKeys.contains(name), !KeyedLine.timeKeys.contains(key)
       else { continue }
-      let (field, words) = (Array(name.utf8) + [UInt8(ascii: "=")] + value, name.split(separator: "-"))
+      let field = Array(name.utf8) + [UInt8(ascii: "=")] + value
+      let words = name.split(separator: "-")
       if words.count > 2, topic.span.contains(phrase: Array(words.suffix(2).joined(separator: " ").utf8)) {
         mentioned.append(field)
       }

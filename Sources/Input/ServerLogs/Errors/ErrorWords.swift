@@ -45,14 +45,17 @@ enum ErrorWords {
   /// Splits a line into words, and ignores those that have digits but name no server, such as a time.
   static func wording(of text: Span<UInt8>) -> Wording {
     var result = Wording()
-    var (position, previous) = (0, 0..<0)
+    var position = 0
+    var previous = 0..<0
     while position < text.count {
       guard isPartOfName(text[position]) else {
         position += 1
         continue
       }
       let start = position
-      var (hash, digits, dots): (UInt64, Int, Int) = (0, 0, 0)
+      var hash: UInt64 = 0
+      var digits = 0
+      var dots = 0
       while position < text.count, isPartOfName(text[position]) {
         let byte = text[position]
         hash = hash &* 31 &+ UInt64(byte)
@@ -90,8 +93,10 @@ enum ErrorWords {
   /// Of several candidates for that end, the lowest rank wins: a host whose lookup failed (0), a dialed
   /// address (1), any other address (2), a labelled ID (3), a host name (4).
   static func names(in text: [UInt8]) -> (names: [String], address: String?) {
-    var (names, addresses): ([String], [(rank: Int, text: String)]) = ([], [])
-    var (position, previous) = (0, 0..<0)
+    var names: [String] = []
+    var addresses: [(rank: Int, text: String)] = []
+    var position = 0
+    var previous = 0..<0
     var isInCertificate = false
     while position < text.count, names.count < 32 {
       guard text[position].isWordByte else {
@@ -103,9 +108,8 @@ enum ErrorWords {
       var word = start..<position
       while !text[word.upperBound - 1].isWordByte { word = start..<word.upperBound - 1 }
       defer { previous = word }
-      let (name, before) = (
-        String(decoding: text[word], as: UTF8.self), String(decoding: text[previous], as: UTF8.self)
-      )
+      let name = String(decoding: text[word], as: UTF8.self)
+      let before = String(decoding: text[previous], as: UTF8.self)
       let isNumber = text[word].allSatisfy { $0.isDigit || $0 == UInt8(ascii: ".") }
       let isIP = isNumber && name.split(separator: ".").count == 4
       let port = port(in: text, at: position)

@@ -12,7 +12,8 @@ struct LogEnds {
   private var lastNumber = 0
 
   mutating func add(_ line: Span<UInt8>, number: Int) {
-    (lastCount, lastNumber) = (min(line.count, Self.length), number)
+    lastCount = min(line.count, Self.length)
+    lastNumber = number
     if first == nil { first = (line.extracting(first: lastCount).copied, number) }
     line.extracting(first: lastCount).withUnsafeBytes { start in
       last.withUnsafeMutableBytes { $0.copyMemory(from: start) }

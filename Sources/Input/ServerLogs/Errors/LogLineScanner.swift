@@ -15,7 +15,8 @@ package struct LogLineScanner {
   package init(calendar: LogCalendar, firstTime: Int64?, preview: LineReader) {
     self.calendar = calendar
     if let firstTime { _ = years.aligned(firstTime) }
-    var (own, collected) = (0, 0)
+    var own = 0
+    var collected = 0
     preview.forEachLine { text, origin in
       if LineHeader.timestamp(of: text) != nil { own += 1 }
       if origin.time != nil { collected += 1 }

@@ -23,7 +23,9 @@ struct EventBuilder {
   private var withMembers: Set<LineOwner> = []
 
   init(ofFile name: String, _ mapping: LogMapping, _ symbols: TraceSymbols, _ names: ServerAliases) {
-    (self.mapping, self.symbols, file) = (mapping, symbols, symbols.file(name))
+    self.mapping = mapping
+    self.symbols = symbols
+    file = symbols.file(name)
     order = OrderWatch(of: file, isFromKnownSystem: mapping.isFromKnownSystem)
     owners = LineOwnership(ofFile: name, mapping: mapping, names: names)
     carried = CarriedValues(variableCount: mapping.variables.count)

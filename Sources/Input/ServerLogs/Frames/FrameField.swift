@@ -92,7 +92,9 @@ struct FrameField {
     /// Parses a string, a bracketed value, or the text up to a byte of `ends`; nil if a string is not closed.
     private func value(at start: Int, before ends: String) -> (value: [UInt8], end: Int)? {
       guard byte(at: start) != UInt8(ascii: "\"") else { return FrameField.string(in: line, at: start) }
-      var (end, depth, isQuoted) = (start, 0, false)
+      var end = start
+      var depth = 0
+      var isQuoted = false
       while end < line.count, depth > 0 || !ends.utf8.contains(line[end]) {
         switch line[end] {
         case UInt8(ascii: "\\") where isQuoted: end += 1

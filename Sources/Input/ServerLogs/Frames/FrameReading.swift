@@ -30,11 +30,12 @@ struct FrameReading {
     if let folded = FoldedLines(prefix), case let joined = FrameSurvey(mapping, of: folded.text),
       joined.plainLines + joined.framedLines > survey.plainLines + survey.framedLines
     {
-      (folds, survey) = (folded, joined)
+      folds = folded
+      survey = joined
     }
-    (plainLines, framedLines, hasForeignFields) = (
-      survey.plainLines, survey.framedLines, survey.hasForeignFields
-    )
+    plainLines = survey.plainLines
+    framedLines = survey.framedLines
+    hasForeignFields = survey.hasForeignFields
     if framedLines > 0 || plainLines == 0 { library = mapping.library }
   }
 
@@ -62,7 +63,8 @@ struct FrameReading {
     guard let library, library.keywords.occurs(in: line) else { return nil }
     var trial = matcher
     guard let found = trial.matchInFrame(line, library), accepts(found) else { return nil }
-    (matcher, frame) = (trial, found.frame)
+    matcher = trial
+    frame = found.frame
     if areAllFramed { matcher.endSearchForQuotations() }
     return found
   }

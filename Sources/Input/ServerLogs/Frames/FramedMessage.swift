@@ -116,7 +116,8 @@ private struct FrameSearch {
   private func match(
     _ range: Range<Int>, followsFrame: Bool, _ fields: [FrameField], _ matcher: inout LineMatcher
   ) -> FramedMessage? {
-    let (mapping, text) = (matcher.mapping, Array(line[range]))
+    let mapping = matcher.mapping
+    let text = Array(line[range])
     let identity = text.span.endOfHexadecimal(from: 0)
     let hasLongIdentity = identity >= Self.longIdentityMinimum && text.span.endOfWord(from: 0) == identity
     let found = matcher.match(libraryText: text.span, fields: fields) { shape, pattern in

@@ -67,7 +67,8 @@ final class LibraryMessages: Sendable {
 
   /// How strongly a message points to the library; 0 for one that any program might print.
   func evidence(_ shape: Int, _ pattern: Int) -> Int {
-    let (shape, pattern) = (shapeWordings[shape - shapes.lowerBound], patternWordings[pattern])
+    let shape = shapeWordings[shape - shapes.lowerBound]
+    let pattern = patternWordings[pattern]
     let length = shape.length + pattern.length
     guard length >= Self.fixedTextMinimum, shape.isAboutRaft || pattern.isAboutRaft,
       shape.capturesValue || pattern.capturesValue

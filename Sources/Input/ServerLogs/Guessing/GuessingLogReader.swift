@@ -96,7 +96,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       tally.indexShift = logs.habits.indexShift
       if owners.authors.isNewestFirst { symbols.doubtOrder(of: .all, in: file) }
     }
-    let (lines, before) = (lines, events.count)
+    let lines = lines
+    let before = events.count
     records?.removeAll()
     guard let line = try nextLine() else {
       if !lines.isGrowing { endCluster() }
@@ -151,7 +152,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         if let line = error.line, !logs.haveOnlyErrors {
           tally.unreadElectionLines.add(.unparsed, line: lines.unwrapping.line(of: line))
         }
-        (tally.lines, tally.badLines) = (tally.lines + 1, tally.badLines + 1)
+        tally.lines = tally.lines + 1
+        tally.badLines = tally.badLines + 1
       }
       throw error
     }

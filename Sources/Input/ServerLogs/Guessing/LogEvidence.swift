@@ -78,7 +78,10 @@ struct LogEvidence {
     }
     electionLines.all += 1
     guard isLikeLog else {
-      if isPrint { (electionLines.prints, printsElection) = (electionLines.prints + 1, true) }
+      if isPrint {
+        electionLines.prints = electionLines.prints + 1
+        printsElection = true
+      }
       return
     }
     electionLines.likeLog += 1
@@ -120,11 +123,15 @@ struct LogEvidence {
   /// Documents and source code quote errors too, but few of their lines have a timestamp or a level.
   static func hasErrors(_ sample: [UInt8]) -> Bool {
     guard !BinaryContent.begins(sample[...]) else { return false }
-    var (lines, errors, documentLines, hasCause) = (Share(), 0, 0, false)
+    var lines = Share()
+    var errors = 0
+    var documentLines = 0
+    var hasCause = false
     for line in sample.split(separator: UInt8(ascii: "\n")) {
       let text = Array(line.prefix(ErrorMessage.lengthMaximum))
       if reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { return false }
-      let (level, hasTime) = (LineHeader(text.span)?.level, LineHeader.timestamp(of: text.span) != nil)
+      let level = LineHeader(text.span)?.level
+      let hasTime = LineHeader.timestamp(of: text.span) != nil
       if !hasTime, isMarkdown(text) || isCodeOrRequest(text) && level == nil { documentLines += 1 }
       // The frames of a stack trace are indented.
       guard hasTime || level != nil || text[0] > UInt8(ascii: " ") else { continue }
@@ -133,7 +140,7 @@ struct LogEvidence {
         hasCause = true
       }
       if cause?.effect.isNetworkFailure == true, RaftWords.mayShowState(text.span) { hasCause = true }
-      let isError = cause?.isProblem ?? (level ?? .routine > .routine)
+      let isError = cause?.isProblem ?? (level.isKnownAbove(.routine))
       lines.all += 1
       if hasTime || level != nil { lines.likeLog += 1 }
       if isError { errors += 1 }

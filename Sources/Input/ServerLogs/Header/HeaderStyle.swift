@@ -11,7 +11,8 @@ struct HeaderStyle: Equatable {
   init?(_ line: Span<UInt8>, _ header: LineHeader?) {
     if line.firstByteAfterBlanks.is("{") { return }
     guard let hour = Self.startOfTime(in: line) else { return nil }
-    let (inDate, afterDate) = (line.byte(hour - 4), line.byte(hour - 1))
+    let inDate = line.byte(hour - 4)
+    let afterDate = line.byte(hour - 1)
     time = inDate.isOne(of: "-/.") ? UInt32(inDate) << 16 | UInt32(afterDate) << 8 : 2
     if line.byte(hour + 8).is(",") { time += 1 }
     guard let header, !header.isFailure(in: line) else { return }

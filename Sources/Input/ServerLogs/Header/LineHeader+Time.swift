@@ -39,7 +39,8 @@ extension LineHeader {
     calendar: inout LogCalendar
   ) -> (nanoseconds: Int64, zone: Int16?)? {
     let stamp = stamp ?? Stamp(bytes)
-    let (start, own) = (stamp.start, stamp.own)
+    let start = stamp.start
+    let own = stamp.own
     if hasCollectorTimes == true || own == nil && hasCollectorTimes == nil {
       let outer =
         origin.time ?? (start == 0 ? nil : LineEnvelope.time(of: bytes).map { Int64(bitPattern: $0) })

@@ -27,11 +27,13 @@ struct LineHeader: Equatable {
       while position < wordLimit, line[position].isLetter { position += 1 }
       let word = start..<position
       if let level = Self.level(ofWord: word, in: line) {
-        (self.level, end) = (level, position)
+        self.level = level
+        end = position
         return
       }
       if let level = Self.level(ofFailureAt: word, in: line) {
-        (self.level, end) = (level, start)
+        self.level = level
+        end = start
         return
       }
     }
@@ -40,7 +42,8 @@ struct LineHeader: Equatable {
       let key = Platform.firstOffset(of: "evel\":\"", in: line),
       let level = LogLevel(named: line.extracting(key + 7..<line.skipping(from: key + 7, while: \.isLetter)))
     else { return nil }
-    (self.level, end) = (level, key + 7)
+    self.level = level
+    end = key + 7
   }
 
   private static func byte(_ line: Span<UInt8>, _ offset: Int) -> Unicode.Scalar {
@@ -57,7 +60,8 @@ struct LineHeader: Equatable {
 
   /// The level that a word names, if it appears where loggers put one.
   private static func level(ofWord word: Range<Int>, in line: Span<UInt8>) -> LogLevel? {
-    let (before, after) = (byte(line, word.lowerBound - 1), byte(line, word.upperBound))
+    let before = byte(line, word.lowerBound - 1)
+    let after = byte(line, word.upperBound)
     // A flag of a command, such as `-F` or `--DEBUG`, is no level.
     if before == "-", byte(line, line.skippingBack(from: word.lowerBound) { $0.is("-") } - 1) == " ",
       after == " "
@@ -121,7 +125,8 @@ struct LineHeader: Equatable {
 
   /// The level of what a runtime or a program's main function prints without a logger.
   private static func level(ofFailureAt word: Range<Int>, in line: Span<UInt8>) -> LogLevel? {
-    let (start, end) = (word.lowerBound, word.upperBound)
+    let start = word.lowerBound
+    let end = word.upperBound
     guard word.count >= 4 else { return nil }
     if byte(line, end) == ":" || end == line.count, word.count > 9,
       line.matches("Exception", at: end - 9)

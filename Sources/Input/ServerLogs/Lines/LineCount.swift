@@ -13,7 +13,8 @@ struct LineCount {
   private lazy var electionPhrases = ElectionPhrases(mapping)
 
   init(of lines: LineReader, _ mapping: LogMapping) {
-    (unwrapping, self.mapping) = (lines.unwrapping, mapping)
+    unwrapping = lines.unwrapping
+    self.mapping = mapping
   }
 
   /// Whether a line about Raft was skipped, in this file or an older one of the log.
@@ -24,9 +25,10 @@ struct LineCount {
   /// Begins the count of the file that continues the log.
   mutating func continueLog(in lines: LineReader, isPartial: Bool) {
     offset += max(tally.lines, latestLine)
-    (tally, latestLine, unwrapping, skippedLinesOfOlderFile) = (
-      ReadingTally(), 0, lines.unwrapping, isPartial
-    )
+    tally = ReadingTally()
+    latestLine = 0
+    unwrapping = lines.unwrapping
+    skippedLinesOfOlderFile = isPartial
   }
 
   /// Drops a line of the log that matches a rule but whose server is unknown.

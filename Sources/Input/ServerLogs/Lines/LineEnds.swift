@@ -66,10 +66,12 @@ struct LineEnds {
 
   /// Whether the digits of `short` are a proper prefix of those of `long` or `long + 1`.
   private static func mayBegin(_ short: UInt64, _ long: UInt64) -> Bool {
-    var (long, next) = (long / 10, (long + 1) / 10)
+    var next = (long + 1) / 10
+    var long = long / 10
     while long > 0 || next > 0 {
       if short > 0, long == short || next == short { return true }
-      (long, next) = (long / 10, next / 10)
+      long = long / 10
+      next = next / 10
     }
     return false
   }

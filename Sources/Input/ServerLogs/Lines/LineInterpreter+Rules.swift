@@ -44,7 +44,9 @@ extension LineInterpreter {
   private mutating func takeFacts(ofPattern pattern: Int? = nil, _ shape: Int, _ bytes: Span<UInt8>)
     throws(LineFault)
   {
-    let (mapping, symbols, names) = (builder.mapping, builder.symbols, builder.owners.names)
+    let mapping = builder.mapping
+    let symbols = builder.symbols
+    let names = builder.owners.names
     builder.facts.clear()
     try builder.facts.add(ofShape: shape, bytes, matcher, names)
     if let pattern {

@@ -21,8 +21,10 @@ struct LineInterpreter {
 
   init(of lines: LineReader, _ mapping: LogMapping, _ symbols: TraceSymbols, _ names: ServerAliases) {
     builder = EventBuilder(ofFile: lines.name, mapping, symbols, names)
-    (matcher, writers) = (LineMatcher(mapping), FileWriters(mapping.errors, symbols))
-    (count, fileName) = (LineCount(of: lines, mapping), lines.name)
+    matcher = LineMatcher(mapping)
+    writers = FileWriters(mapping.errors, symbols)
+    count = LineCount(of: lines, mapping)
+    fileName = lines.name
   }
 
   /// Whether no stage has to see the lines that lack the mapping's keywords.
@@ -73,7 +75,8 @@ struct LineInterpreter {
     into events: inout [TraceEvent]
   ) throws(ReadingError) {
     let hasCarriageReturn = line.count > 0 && line[line.count - 1] == UInt8(ascii: "\r")
-    let (whole, line) = (line.extracting(droppingLast: hasCarriageReturn ? 1 : 0), place)
+    let whole = line.extracting(droppingLast: hasCarriageReturn ? 1 : 0)
+    let line = place
     reading = .otherShape
     builder.filledEvents?.removeAll()
     let outcome: LineMatcher.Outcome
@@ -136,7 +139,8 @@ struct LineInterpreter {
     isCertain: Bool,
     into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    (evidence.hasFormat, evidence.isRecognized) = (true, true)
+    evidence.hasFormat = true
+    evidence.isRecognized = true
     let start = LinePrefix.contents(of: whole)?.lowerBound ?? 0
     let collector = LineEnvelope.source(of: whole, before: start).flatMap {
       $0.kind == .collector ? $0 : nil

@@ -342,7 +342,9 @@ struct LineMatcher {
 extension Span<UInt8> {
   /// Whether the last byte closes a quoted value.
   fileprivate var endsInClosingQuote: Bool {
-    var (isQuoted, closing, i) = (false, 0, 0)
+    var isQuoted = false
+    var closing = 0
+    var i = 0
     while i < count {
       if self[i] == UInt8(ascii: "\"") {
         isQuoted.toggle()

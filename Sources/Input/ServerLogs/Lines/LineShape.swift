@@ -73,5 +73,8 @@ final class KeyTemplate: Sendable {
   let slot: Int
   let template: Template
 
-  init(slot: Int, template: Template) { (self.slot, self.template) = (slot, template) }
+  init(slot: Int, template: Template) {
+    self.slot = slot
+    self.template = template
+  }
 }

@@ -114,6 +114,8 @@ final class MappingPattern: Sendable {
   let isConditional: Bool
 
   init(template: Template, rule: Int, isConditional: Bool) {
-    (self.template, self.rule, self.isConditional) = (template, rule, isConditional)
+    self.template = template
+    self.rule = rule
+    self.isConditional = isConditional
   }
 }

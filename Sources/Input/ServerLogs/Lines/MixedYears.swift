@@ -17,7 +17,8 @@ struct MixedYears {
     guard Self.yearless.contains(time) != Self.yearless.contains(first),
       min(time, first) >= Self.yearless.lowerBound, max(time, first) < Self.start(ofMonth: 1, 2200)
     else { return time }
-    let (own, wanted) = (Self.year(of: time), Self.year(of: first))
+    let own = Self.year(of: time)
+    let wanted = Self.year(of: first)
     // Measuring from 1 March keeps the day of the month when only one of the years is a leap year.
     let month = time < Self.start(ofMonth: 3, own) ? 1 : 3
     let candidates = (wanted - 1...wanted + 1).map {

@@ -203,7 +203,8 @@ extension SourceDialect {
   fileprivate init(_ node: MappingNode) throws(MappingError) {
     self.init()
     for (key, value) in try node.pairs() {
-      let (parameter, text) = (try key.text(), try value.text())
+      let parameter = try key.text()
+      let text = try value.text()
       guard set(parameter, to: text) else {
         throw key.error(
           found: "\(parameter): \(text)", expected: "one of " + Self.parameterHelp.joined(separator: ", "))

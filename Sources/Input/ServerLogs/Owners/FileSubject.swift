@@ -58,7 +58,10 @@ struct FileSubject {
   mutating func noteRestart(identifies: (Int) -> Bool) { ownNames = ownNames.filter { identifies($0.key) } }
 
   /// Marks the file as a merged log.
-  mutating func showSeveral() { (server, isSeveral) = (nil, true) }
+  mutating func showSeveral() {
+    server = nil
+    isSeveral = true
+  }
 
   /// Records an alias of the file's server; false if the same rule has given it a different one.
   ///

@@ -42,7 +42,8 @@ struct HiddenOwners {
         return describe("goes from term \(record.term) to \(term)", since: record.termLine)
       }
       if term > record.term { record.victory = nil }
-      (record.term, record.termLine) = (term, line)
+      record.term = term
+      record.termLine = line
       if case .roleChanged(let role) = event.kind, role == .leader || role == .candidate {
         // Overlapping excerpts repeat a line with its time.
         if let victory = record.victory, victory.time != event.time || event.time == .unknown {

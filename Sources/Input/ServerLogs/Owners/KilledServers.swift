@@ -27,8 +27,13 @@ struct KilledServers {
   /// - Parameter keepingAllTerms: whether the servers of the tests before the previous one may still be running too.
   mutating func beginCluster(keepingAllTerms: Bool = false) {
     let reached = keepingAllTerms ? max(highest, earlier ?? .zero) : highest
-    if highest > .zero { (earlier, earlierWonTerms) = (reached, wonTerms) }
-    (highest, early, wonTerms) = (.zero, 0, [:])
+    if highest > .zero {
+      earlier = reached
+      earlierWonTerms = wonTerms
+    }
+    highest = .zero
+    early = 0
+    wonTerms = [:]
   }
 
   /// Records an event and returns whether it comes from a killed server.

@@ -67,7 +67,8 @@ extension LineEnvelope {
 
   /// The host, the program and the process ID in `host name[digits]: ` and `host name: `.
   private static func process(_ line: Span<UInt8>, before end: Int) -> LineSource? {
-    var (digits, i) = (0..<0, end - 2)
+    var digits = 0..<0
+    var i = end - 2
     if line[i - 1] == UInt8(ascii: "]") {
       i -= 2
       while i > 0, line[i] != UInt8(ascii: "[") { i -= 1 }
@@ -138,7 +139,8 @@ extension LineEnvelope {
 
   /// Whether the text may be a host or pod name with a digit, optionally followed by a container name.
   private static func isHost(_ words: Span<UInt8>) -> Bool {
-    var (blanks, hasDigit) = (0, false)
+    var blanks = 0
+    var hasDigit = false
     for i in words.indices {
       if words[i] == UInt8(ascii: " ") { blanks += 1 }
       if blanks == 0, words[i].isDigit { hasDigit = true }
@@ -148,7 +150,8 @@ extension LineEnvelope {
 
   /// A word without surrounding punctuation; nil if it cannot name a source.
   private static func name(in text: Span<UInt8>) -> [UInt8]? {
-    var (start, end) = (0, text.count)
+    var start = 0
+    var end = text.count
     while end > 0, !isPartOfWord(text[end - 1]) { end -= 1 }
     while start < end, !isPartOfWord(text[start]) { start += 1 }
     let word = text.extracting(start..<end)

@@ -72,9 +72,11 @@ struct LineOwnership {
   private var groupAliases: [GroupID: GroupID] = [:]
 
   init(ofFile fileName: String, mapping: LogMapping, names: ServerAliases) {
-    (self.fileName, self.mapping, self.names, allNames, symbols) = (
-      fileName, mapping, names, names, names.symbols
-    )
+    self.fileName = fileName
+    self.mapping = mapping
+    self.names = names
+    allNames = names
+    symbols = names.symbols
     file = symbols.file(fileName)
     scopeOfFile = Array((FileServers.namespace(of: fileName) ?? "").utf8)
     processes = ProcessTracker(mapping)
@@ -93,7 +95,8 @@ struct LineOwnership {
     if let named = LineEnvelope.heading(line) {
       heading = named
     } else if let named = LineEnvelope.serverInComment(line) {
-      (heading, sources.expectsSeveral) = (named, true)
+      heading = named
+      sources.expectsSeveral = true
     } else {
       return false
     }
@@ -336,7 +339,8 @@ struct LineOwnership {
 
   private mutating func wait(_ line: WaitingLines.Line, begins: WaitingLines.Beginning?) {
     if begins != nil {
-      (sourceOwner.hasNewProcess, sourceOwner.unnamedProcess) = (sourceOwner.serverOfFile != nil, nil)
+      sourceOwner.hasNewProcess = sourceOwner.serverOfFile != nil
+      sourceOwner.unnamedProcess = nil
     }
     releases += sourceOwner.waiting.add(line, begins: begins).map(Release.dropped)
     if sourceOwner.waiting.isFull, sourceOwner.waiting.lines.last?.number == line.number { releaseUnnamed() }
@@ -376,7 +380,8 @@ struct LineOwnership {
   /// A server that fails during startup is thus shown with its error.
   private mutating func releaseHarmless(_ lines: [WaitingLines.Line]) {
     for line in lines where !mapping.rules[line.rule].events.isEmpty {
-      let (isStart, isHarmless) = (mapping.rules[line.rule].isStart, line.showsNoState(mapping))
+      let isStart = mapping.rules[line.rule].isStart
+      let isHarmless = line.showsNoState(mapping)
       if isStart || isHarmless, let server = serverOfNamelessLine() {
         releases.append(isHarmless ? .line(line, server) : .start(line, server))
       } else {

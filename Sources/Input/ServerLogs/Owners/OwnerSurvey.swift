@@ -25,10 +25,8 @@ package struct OwnerSurvey {
     guard mapping.hasOneServerPerFile else { return }
     var wasBeginning = false
     Self.read(lines.preview(), mapping, frames) { reader in
-      let (waiting, subject) = (
-        reader.interpreter.builder.owners.sourceOwner.waiting,
-        reader.interpreter.builder.owners.sourceOwner.subject
-      )
+      let waiting = reader.interpreter.builder.owners.sourceOwner.waiting
+      let subject = reader.interpreter.builder.owners.sourceOwner.subject
       pastedStarts = reader.interpreter.builder.owners.pasted.starts
       defer { wasBeginning = waiting.hasStartupLine }
       // A merge shows as alternating unnamed processes, or as a second server without a startup line.
@@ -67,7 +65,8 @@ package struct OwnerSurvey {
 
   /// The logging server that the first lines of a file name, if they agree on one.
   package static func onlyServer(of lines: LineReader, _ mapping: LogMapping) -> String? {
-    var (servers, count): (Set<ServerID>, Int) = ([], 0)
+    var servers: Set<ServerID> = []
+    var count = 0
     let symbols = read(lines.preview(), mapping) { reader in
       guard reader.interpreter.reading.followsRule, let server = reader.interpreter.builder.facts.server
       else { return true }
@@ -116,7 +115,8 @@ package struct OwnerSurvey {
     while shouldContinue: (borrowing TextLogReader) -> Bool
   ) -> TraceSymbols {
     var reader = TextLogReader(lines, mapping: mapping, symbols: TraceSymbols())
-    (reader.looksAhead, reader.isTrial) = (false, true)
+    reader.looksAhead = false
+    reader.isTrial = true
     reader.interpreter.frames = frames ?? FrameReading(mapping, prefix: lines.prefix(LineReader.probeLength))
     var events: [TraceEvent] = []
     repeat {

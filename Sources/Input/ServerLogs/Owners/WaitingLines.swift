@@ -62,7 +62,10 @@ struct WaitingLines {
   /// Stops waiting for the lines' server to be named, and returns the lines.
   mutating func giveUp() -> [Line] {
     isBroken = isWaiting
-    defer { (lines, earlier) = ([], []) }
+    defer {
+      lines = []
+      earlier = []
+    }
     return all
   }
 

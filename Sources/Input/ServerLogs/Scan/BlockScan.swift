@@ -99,6 +99,7 @@ struct LineRun: Equatable {
   var length: Int { lineCount == 0 ? 0 : last.upperBound + 1 }
 
   mutating func addLine(endingAt newline: Int) {
-    (lineCount, last) = (lineCount + 1, length..<newline)
+    lineCount = lineCount + 1
+    last = length..<newline
   }
 }

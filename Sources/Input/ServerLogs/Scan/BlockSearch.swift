@@ -53,8 +53,12 @@ struct BlockSearch: Sendable {
 
   /// Compares the word only where three of its bytes match; with two, most blocks of a log would have a candidate.
   private static func offset(of word: Span<UInt8>, in text: Span<UInt8>) -> Int? {
-    let (half, reach) = (word.count / 2, word.count - 1)
-    let (first, middle, last, limit) = (word[0], word[half], word[reach], text.count - reach)
+    let half = word.count / 2
+    let reach = word.count - 1
+    let first = word[0]
+    let middle = word[half]
+    let last = word[reach]
+    let limit = text.count - reach
     var start = 0
     while start < limit {
       let end = min(start &+ stepLength, limit)

@@ -60,7 +60,8 @@ struct KeywordSearch: Sendable {
           ?? Self.rarestPart(of: keyword, length: stride + Self.lengthMinimum - 1)
         for lead in first..<first + stride {
           let window = keyword.loadUnaligned(fromByteOffset: lead, as: UInt32.self)
-          let (hash, slot) = (Self.hash(of: window), Self.chain(of: window))
+          let hash = Self.hash(of: window)
+          let slot = Self.chain(of: window)
           filter[Int(hash)] = 1
           entries.append(
             Entry(keyword: UInt32(ends.count), lead: UInt32(lead), window: window, next: chains[slot]))
@@ -101,7 +102,10 @@ struct KeywordSearch: Sendable {
   /// The next window whose hash is in the filter.
   @inline(__always)
   private func nextCandidate(in text: Span<UInt8>, from start: Int) -> Int? {
-    let (filter, bytes, stride, last) = (filter.span, text.bytes, stride, text.count &- Self.lengthMinimum)
+    let filter = filter.span
+    let bytes = text.bytes
+    let stride = stride
+    let last = text.count &- Self.lengthMinimum
     var position = start
     // Four windows share one branch.
     while position &+ 3 &* stride <= last {
@@ -125,7 +129,8 @@ struct KeywordSearch: Sendable {
   }
 
   private func has(_ entry: Entry, in text: Span<UInt8>, at position: Int) -> Bool {
-    let (number, start) = (Int(entry.keyword), position - Int(entry.lead))
+    let number = Int(entry.keyword)
+    let start = position - Int(entry.lead)
     let keyword = (number == 0 ? 0 : ends[number - 1])..<ends[number]
     // Most candidates differ in their first or last byte, which is cheaper to see than a call of memcmp.
     guard start >= 0, start + keyword.count <= text.count, text[start] == bytes[keyword.lowerBound],

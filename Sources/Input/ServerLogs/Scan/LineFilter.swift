@@ -7,7 +7,10 @@ final class LineFilter: Sendable {
 
   /// Nil if a line without any fixed word could matter.
   init?(_ mapping: MappingParts) {
-    let (shapes, patterns, rules, keys) = (mapping.shapes, mapping.patterns, mapping.rules, mapping.keys)
+    let shapes = mapping.shapes
+    let patterns = mapping.patterns
+    let rules = mapping.rules
+    let keys = mapping.keys
     // A line that matches no rule may still show its process or its server.
     let serverKeys = shapes.flatMap(\.serverKeys).map { Array(keys[$0.slot].utf8)[...] }
     // Longer words make the search faster, and a key of JSON has quotation marks.
@@ -20,9 +23,11 @@ final class LineFilter: Sendable {
     if !shapes.contains(where: \.hasProcessID), serverKeys.allSatisfy(Self.isSearchable),
       let ruleWords = Self.words(of: patterns, rules, keys)
     {
-      (words, rejectsOtherShapesOnly) = (ruleWords + serverWords, false)
+      words = ruleWords + serverWords
+      rejectsOtherShapesOnly = false
     } else {
-      (words, rejectsOtherShapesOnly) = (shapes.compactMap(\.prefix.keyword), true)
+      words = shapes.compactMap(\.prefix.keyword)
+      rejectsOtherShapesOnly = true
       guard words.count == shapes.count else { return nil }
     }
     // Election phrases are included so that damaged election lines are still counted.

@@ -13,7 +13,8 @@ extension Template {
 
   /// Whether a text does not match only because something was appended to it.
   func matchesOnlyStart(of text: Span<UInt8>) -> Bool {
-    var (position, captures) = (0, [Capture]())
+    var position = 0
+    var captures = [Capture]()
     for i in parts.indices {
       guard let end = end(of: i, in: text, at: position, &captures) else {
         return i == parts.count - 1 && parts[i].syntax != .any

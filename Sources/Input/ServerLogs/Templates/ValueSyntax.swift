@@ -45,7 +45,8 @@ enum ValueSyntax: UInt8, Sendable, BitwiseCopyable {
   }
 
   private func firstStop(in range: Range<Int>, of text: Span<UInt8>) -> Int {
-    var (depth, quote) = (0, UInt8?.none)
+    var depth = 0
+    var quote = UInt8?.none
     for i in range {
       let byte = text[i]
       if byte < UInt8(ascii: " ") { return i }

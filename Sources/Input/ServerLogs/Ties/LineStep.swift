@@ -50,10 +50,14 @@ struct LineStep {
 
   init(line: Int, _ facts: LineFacts, rule number: Int, _ mapping: LogMapping, _ symbols: TraceSymbols) {
     let rule = mapping.rules[number]
-    (self.line, self.rule, members, mayPrecedeStart) = (line, number, facts.members, rule.mayPrecedeStart)
+    self.line = line
+    self.rule = number
+    members = facts.members
+    mayPrecedeStart = rule.mayPrecedeStart
     group =
       rule.group.map { symbols.group($0) } ?? facts.value(of: .event(.group)).map { GroupID(UInt32($0)) }
-    (ownerFollows, sequence) = (rule.ownerFollows, facts.sequence)
+    ownerFollows = rule.ownerFollows
+    sequence = facts.sequence
     process = facts.processID?.isPerGroup == false ? facts.processID : nil
     writes = facts.variables.map(\.number) + rule.keeps.map(\.variable)
     let owner = LineOwner(server: ServerID(0), group: GroupID(0))

@@ -27,7 +27,8 @@ final class TieOrder: InstantOrder {
   private var renumbers = false
 
   private init(_ mapping: LogMapping, isShuffled: Bool = false) {
-    (matcher, self.isShuffled) = (LineMatcher(mapping), isShuffled)
+    matcher = LineMatcher(mapping)
+    self.isShuffled = isShuffled
   }
 
   /// Begins to order a reader's lines; nil if they are not a search result.
@@ -36,10 +37,12 @@ final class TieOrder: InstantOrder {
   convenience init?(of lines: LineReader, _ mapping: LogMapping) {
     guard lines.isSearchResult else { return nil }
     self.init(mapping)
-    let (trial, preview) = (TieOrder(mapping), lines.preview())
+    let trial = TieOrder(mapping)
+    let preview = lines.preview()
     preview.arrangeTies(by: trial)
     preview.forEachLine { _, _ in !trial.isShuffled }
-    (isShuffled, hasTies) = (trial.isShuffled, trial.hasTies)
+    isShuffled = trial.isShuffled
+    hasTies = trial.hasTies
     renumbers = isShuffled
     guard renumbers else {
       lines.arrangeTies(by: self)
@@ -107,7 +110,8 @@ final class TieOrder: InstantOrder {
   ///
   /// Conditions depend on the order, so the last rule with events that may apply is used, unless it only shows state.
   private func step(of text: [UInt8], line: Int) -> LineStep? {
-    let (whole, mapping) = (text.span, matcher.mapping)
+    let whole = text.span
+    let mapping = matcher.mapping
     guard !matcher.skips(whole), let (outcome, contents) = try? matcher.matchBeforeBlanks(whole),
       case .rule(let shape, var pattern) = outcome
     else { return nil }

@@ -11,7 +11,10 @@ struct TiedSteps {
     private(set) var process: LoggedProcessID?
 
     mutating func advance(past step: LineStep) {
-      defer { (sequence, process) = (step.sequence ?? sequence, step.process ?? process) }
+      defer {
+        sequence = step.sequence ?? sequence
+        process = step.process ?? process
+      }
       switch step.kind {
       case .start:
         ledGroups.remove(step.group)
@@ -37,7 +40,8 @@ struct TiedSteps {
     var numbers: [UInt64] = []
 
     static func < (a: Place, b: Place) -> Bool {
-      let (first, second) = ((a.phase, a.term, a.kind), (b.phase, b.term, b.kind))
+      let first = (a.phase, a.term, a.kind)
+      let second = (b.phase, b.term, b.kind)
       return first == second ? a.numbers.lexicographicallyPrecedes(b.numbers) : first < second
     }
   }
@@ -54,7 +58,8 @@ struct TiedSteps {
   private let hasSeveralProcesses: Bool
 
   init(_ steps: [LineStep], after past: Past, isWholeSecond: Bool) {
-    (self.steps, self.past) = (steps, past)
+    self.steps = steps
+    self.past = past
     groups = Dictionary(grouping: steps, by: \.group)
     beginsProcess = steps.contains { $0.kind <= .start }
     hasSeveralProcesses = Set(steps.compactMap(\.process)).count > 1
@@ -95,7 +100,8 @@ struct TiedSteps {
 
   /// Whether a term or an applied index falls, or a server becomes a candidate after another step of that term's election.
   private static func goesBack(_ steps: some Sequence<LineStep>) -> Bool {
-    var (term, hasCampaigned): (UInt64, Bool) = (0, false)
+    var term: UInt64 = 0
+    var hasCampaigned: Bool = false
     var applied: [Int: UInt64] = [:]
     for step in steps where step.kind != .voteResponse {
       if let index = step.applied, index < applied.updateValue(index, forKey: step.rule) ?? 0 { return true }
@@ -126,7 +132,8 @@ struct TiedSteps {
   private func chain(of steps: [LineStep]) -> [LineStep] {
     var left = steps.filter { $0.kind == .configuration }
     guard left.count <= Self.chainMaximum else { return left }
-    var (chain, latest): ([LineStep], MemberLists) = ([], membersBefore(steps) ?? MemberLists())
+    var chain: [LineStep] = []
+    var latest: MemberLists = membersBefore(steps) ?? MemberLists()
     func cost(_ step: LineStep) -> (Int, Int) {
       let distance = latest.distance(to: step.members)
       // A repetition may also be a return from another configuration, so it waits for the single changes.
@@ -170,11 +177,17 @@ struct TiedSteps {
       if step.kind == .voteResponse { place.numbers.removeFirst() }
       switch step.kind {
       case .opening: place.phase = .opening
-      case .start: (place.phase, place.numbers) = (.start, [step.group == nil ? 0 : 1] + place.numbers)
+      case .start:
+        place.phase = .start
+        place.numbers = [step.group == nil ? 0 : 1] + place.numbers
       case .stop: place.phase = endsPrevious ? .previousEnd : .end
       case .end: place.phase = .end
       case .stopRequest: place.phase = endsPrevious ? .previousProcess : .running
-      case .diagnostic: if let term = step.term { (place.term, place.kind) = (term, .other) }
+      case .diagnostic:
+        if let term = step.term {
+          place.term = term
+          place.kind = .other
+        }
       case .follower:
         place.term = step.term ?? (followsFirst ? 0 : won)
         // The line enters its term, unless the server campaigned in that term.
@@ -185,7 +198,8 @@ struct TiedSteps {
       }
       if let applied = step.applied, step.kind == .state || step.kind == .other || step.kind == .diagnostic {
         // A line about the state follows the application of the entry that it shows.
-        (place.kind, place.numbers) = (.other, [applied, step.kind == .other ? 0 : 1] + step.numbers)
+        place.kind = .other
+        place.numbers = [applied, step.kind == .other ? 0 : 1] + step.numbers
       }
       if hasSeveralProcesses, step.process == past.process { place.phase = .previousProcess }
       if place.phase == .running, let term = step.term, let recovered = start?.term,

@@ -138,9 +138,11 @@ struct PrintedMessage {
       else { continue }
       let opposite = tokens[..<mark].last { $0 != .stop }?.place.flatMap { values.mayBeServer($0) ? $0 : nil }
       if tokens[mark] == .arrow, receiver == nil {
-        (sender, receiver) = (sender ?? opposite, place)
+        sender = sender ?? opposite
+        receiver = place
       } else if tokens[mark] == .backArrow, sender == nil {
-        (sender, receiver) = (place, receiver ?? opposite)
+        sender = place
+        receiver = receiver ?? opposite
       } else if tokens[mark].isOne(of: ["to", "dst", "dest", "target", "receiver"]) {
         receiver = receiver ?? place
       } else if tokens[mark].isOne(of: ["from", "by", "src", "sender"]) {

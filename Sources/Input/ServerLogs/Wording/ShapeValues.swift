@@ -24,7 +24,10 @@ struct ShapeValues {
         var end = previous
         while end > 0, tokens[end - 1].isOne(of: Self.changes) { end -= 1 }
         let changed = ValueMeaning(after: tokens[..<end])
-        if changed.isNumbered { (meanings[meanings.count - 1].meaning, meaning) = (.former, changed) }
+        if changed.isNumbered {
+          meanings[meanings.count - 1].meaning = .former
+          meaning = changed
+        }
       }
       if place == dump?.term || pieces.isTermOfReply(place) && phrase.has(Vocabulary.responses) {
         meaning = .messageTerm

@@ -126,7 +126,8 @@ struct StyleSurvey {
         if line.shape.isFirstPerson, !seen.contains(.labelled) { usage.isNeeded = true }
         if case .number = mention.form, line.shape.subjects.contains(mention.place), !seen.contains(.labelled)
         {
-          (usage.isSubject, usage.isNeeded) = (true, true)
+          usage.isSubject = true
+          usage.isNeeded = true
         }
         usages[mention.form] = usage
       }
@@ -162,7 +163,8 @@ struct StyleSurvey {
   /// Whether most lines have a number after their server that behaves like a term: it rises, and rarely changes.
   private func tagsTerm(_ style: LogStyle) -> Bool {
     var columns: [String: Column] = [:]
-    var (named, tagged) = (0, 0)
+    var named = 0
+    var tagged = 0
     for line in lines {
       guard let server = line.server(style) else { continue }
       named += 1

@@ -20,10 +20,14 @@ extension BehaviorState.Server {
 
   private var specServer: SpecServer {
     var server = SpecServer()
-    (server.currentTerm, server.role) = (observation.currentTerm, observation.role)
-    (server.votedFor, server.leader) = (observation.votedFor, observation.leader)
-    (server.commitIndex, server.lastApplied) = (observation.commitIndex, observation.lastApplied)
-    (server.log, server.configuration) = (log.map { SpecLog(entries: $0) }, observation.configuration)
+    server.currentTerm = observation.currentTerm
+    server.role = observation.role
+    server.votedFor = observation.votedFor
+    server.leader = observation.leader
+    server.commitIndex = observation.commitIndex
+    server.lastApplied = observation.lastApplied
+    server.log = log.map { SpecLog(entries: $0) }
+    server.configuration = observation.configuration
     return server
   }
 }

@@ -38,7 +38,8 @@ struct SpecLayout {
     if terms == nil { try findGlobalTerm(among: all, state, vocabulary) }
     findByName(state, vocabulary)
     for (concept, place) in named where Set(place.serverNames(in: state)).isSuperset(of: servers) {
-      (places[concept], unread[concept]) = (place, nil)
+      places[concept] = place
+      unread[concept] = nil
     }
     findRoles(state, vocabulary)
     findPartsOfLog(state, vocabulary)

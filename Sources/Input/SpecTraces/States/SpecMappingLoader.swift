@@ -78,7 +78,8 @@ package struct SpecMappingLoader {
   private mutating func loadDialect() throws(MappingError) {
     guard let node = fields["dialect"] else { return }
     for (key, value) in try node.pairs() {
-      let (name, setting) = (try key.text(), try value.text())
+      let name = try key.text()
+      let setting = try value.text()
       guard mapping.dialect.set(name, to: setting) else {
         throw key.error(
           found: "\(ReadingError.quote(name)): \(ReadingError.quote(setting))",

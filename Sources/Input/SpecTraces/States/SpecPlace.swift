@@ -23,7 +23,8 @@ struct SpecPlace: Hashable {
       return words.prefix(1) + words.dropFirst().filter { Int($0) != nil }
     }.map(String.init)
     let exact = parts.indices.map { SpecPlace(path: Array(parts[...$0]), fields: Array(parts[($0 + 1)...])) }
-    var (level, called) = (all(in: state), [SpecPlace]())
+    var level = all(in: state)
+    var called = [SpecPlace]()
     while !level.isEmpty {
       called += level.filter { $0.isCalled(SpecWord(name)) }
       level = level.flatMap { $0.parts(in: state) }

@@ -19,7 +19,7 @@ struct SpecProgress {
     countsMatchAsRaft =
       state.variables["pc"] == nil
       && (reading.indexShift == 0 || !matches.isEmpty && matches.allSatisfy { $0 == -1 })
-    countsNextAsRaft = !nexts.isEmpty && nexts.allSatisfy { reading.index($0) ?? .zero > .zero }
+    countsNextAsRaft = !nexts.isEmpty && nexts.allSatisfy { reading.index($0).isKnownAbove(.zero) }
   }
 
   mutating func note(_ network: SpecNetwork) {

@@ -86,7 +86,8 @@ extension SpecReading {
     shortened?.log = new
     let dropsOnlyCommitted = shortened == server && server.commitIndex.value?.rawValue ?? 0 >= UInt64(removed)
     return layout.unusedColumns.contains { place in
-      let (from, to) = (place.value(of: name, in: previous.state), place.value(of: name, in: state))
+      let from = place.value(of: name, in: previous.state)
+      let to = place.value(of: name, in: state)
       guard from != to else { return false }
       return place.mentions(hints) || dropsOnlyCommitted && to?.caseName == nil
         || to?.integer != nil && from?.integer.map({ $0 &+ removed }) == to?.integer

@@ -22,7 +22,8 @@ struct SpecReading {
 
   init(_ state: SpecState, _ vocabulary: SpecVocabulary, _ symbols: TraceSymbols) throws(StateError) {
     self.vocabulary = vocabulary.withAffixes(of: state)
-    (self.symbols, hasSetsAsSequences) = (symbols, state.hasSetsAsSequences)
+    self.symbols = symbols
+    hasSetsAsSequences = state.hasSetsAsSequences
     layout = try SpecLayout(state, self.vocabulary)
     decideBase(state)
     decideShapeOfLogs(state)

@@ -3,7 +3,7 @@ extension SpecServer {
   ///
   /// A commit index that drops to 0 also implies a restart, whatever the initial state was.
   func forgets(what earlier: SpecServer, asIn first: SpecServer) -> Bool {
-    guard role.value ?? .follower == .follower, currentTerm == earlier.currentTerm,
+    guard role.value.mayEqual(.follower), currentTerm == earlier.currentTerm,
       votedFor == earlier.votedFor || votedFor == .known(nil), log == earlier.log,
       snapshot == earlier.snapshot
     else { return false }
@@ -14,7 +14,7 @@ extension SpecServer {
     if self == steppedDown { return false }
     return volatile == first.volatile && volatile != Volatile() && commitIndex == first.commitIndex
       && lastApplied == first.lastApplied
-      && (earlier.role.value ?? .follower != .follower || commitIndex != earlier.commitIndex
+      && (earlier.role.value.isKnownToDiffer(from: .follower) || commitIndex != earlier.commitIndex
         || votedFor != earlier.votedFor)
   }
 

@@ -7,7 +7,7 @@ extension SpecState {
   ///
   /// Only that name tells the arrival of a request from its loss, because the reply is a later step.
   var isExported: Bool {
-    let hasNoSource = hasSetsAsSequences && definition?.line ?? 0 == 0
+    let hasNoSource = hasSetsAsSequences && (definition?.line).mayEqual(0)
     return (variables["action_taken"] != nil || hasNoSource)
       && variables.keys.allSatisfy(Self.exportedVariables.contains)
   }

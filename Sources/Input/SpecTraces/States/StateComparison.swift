@@ -47,7 +47,8 @@ package struct StateComparison {
   /// Whether a record is replaced by one of another kind, such as a message of another type, whose fields do not correspond.
   private func isAnotherRecord(_ old: SpecValue, _ new: SpecValue) -> Bool {
     if let tag = old.variant?.tag, let other = new.variant?.tag { return tag != other }
-    let (before, after) = (old.pairs ?? [], new.pairs ?? [])
+    let before = old.pairs ?? []
+    let after = new.pairs ?? []
     return (isRecord(before) || isRecord(after)) && Set(before.map(\.key)) != Set(after.map(\.key))
   }
 
@@ -61,8 +62,10 @@ package struct StateComparison {
   }
 
   private mutating func compare(sets old: [SpecValue], _ new: [SpecValue]) {
-    let (had, has) = (Set(old), Set(new))
-    let (lost, gained) = (old.filter { !has.contains($0) }, new.filter { !had.contains($0) })
+    let had = Set(old)
+    let has = Set(new)
+    let lost = old.filter { !has.contains($0) }
+    let gained = new.filter { !had.contains($0) }
     let reordered = Set(lost.map(\.canonical)).intersection(gained.map(\.canonical))
     for value in lost where !reordered.contains(value.canonical) { add(.element, old: value, new: nil) }
     for value in gained where !reordered.contains(value.canonical) { add(.element, old: nil, new: value) }
@@ -71,11 +74,14 @@ package struct StateComparison {
   private mutating func compare(sequences old: [SpecValue], _ new: [SpecValue]) {
     let start = zip(old, new).prefix { $0.isEquivalent(to: $1) }.count
     let end = zip(old[start...].reversed(), new[start...].reversed()).prefix { $0.isEquivalent(to: $1) }.count
-    let (before, after) = (Array(old[start..<old.count - end]), Array(new[start..<new.count - end]))
-    var (removals, insertions) = (Array(before.indices), Array(after.indices))
+    let before = Array(old[start..<old.count - end])
+    let after = Array(new[start..<new.count - end])
+    var removals = Array(before.indices)
+    var insertions = Array(after.indices)
     if (2...Self.alignmentMaximum).contains(before.count * after.count) {
       let edits = after.map(\.canonical).difference(from: before.map(\.canonical))
-      (removals, insertions) = (edits.removals.map(\.offset), edits.insertions.map(\.offset))
+      removals = edits.removals.map(\.offset)
+      insertions = edits.insertions.map(\.offset)
     }
     // A tuple with one value for each server changes in place. A queue of messages moves up.
     let movesUp =

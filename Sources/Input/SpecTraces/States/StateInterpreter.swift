@@ -65,7 +65,8 @@ public struct StateInterpreter {
 
   /// Begins an independent behavior, which becomes a separate group; the first is the default group.
   public mutating func beginBehavior() {
-    (behavior, onlyCompares) = (nil, false)
+    behavior = nil
+    onlyCompares = false
     behaviorCount += 1
     group = behaviorCount == 1 ? TraceSymbols.defaultGroup : symbols.group("behavior \(behaviorCount)")
   }
@@ -136,7 +137,8 @@ public struct StateInterpreter {
 
   /// Stores a behavior that has reached a new state, and records that state.
   private mutating func keep(_ behavior: Behavior, _ compared: BehaviorState) {
-    var (kept, state) = (behavior, compared)
+    var kept = behavior
+    var state = compared
     let layout = behavior.reading.layout
     state.servers = behavior.servers.map { name, server in
       var observation = server.observation
@@ -260,7 +262,9 @@ public struct StateInterpreter {
   private func progressChanges(_ last: inout Behavior, _ servers: SpecServers, _ network: SpecNetwork)
     -> [String: VolatileState]
   {
-    let (earlierNetwork, earlierServers, reading) = (last.network, last.servers, last.reading)
+    let earlierNetwork = last.network
+    let earlierServers = last.servers
+    let reading = last.reading
     last.progress?.note(earlierNetwork)
     last.progress?.note(network)
     return last.progress?.changes(from: earlierServers, to: servers, reading) ?? [:]

@@ -247,7 +247,7 @@ struct StepInterpreter {
   /// Whether no leader can have made a server remove its entries: nothing is in flight to it, and no log conflicts with its own.
   private func isUnprompted(_ name: String, _ earlier: SpecServer, _ server: SpecServer) -> Bool {
     guard !hasAppendInFlight(name, earlier), let last = earlier.log?.entries.last,
-      server.role.value ?? .follower == .follower
+      server.role.value.mayEqual(.follower)
     else { return false }
     return !server.isLogDurable
       || hasNetwork && networkBefore.isUnderstood

@@ -32,7 +32,8 @@ extension BehaviorState.Action {
   private mutating func locate(at text: Substring) {
     let words = Array(text.split { $0.isWhitespace || $0 == "," || $0 == ">" }.suffix(12))
     guard words.count == 12, words[0] == "line", words[10] == "module" else { return }
-    (module, line) = (String(words[11]), UInt32(words[1]).map { Int($0) })
+    module = String(words[11])
+    line = UInt32(words[1]).map { Int($0) }
   }
 }
 

@@ -72,7 +72,10 @@ private struct TLCModule: StateSource {
     let offsets = ToolboxExport.stateOffsets(in: bytes, from: start)
     for k in states.indices {
       guard let step = states[k].variables.removeValue(forKey: ToolboxExport.actionField) else { continue }
-      if k > 0 { (states[k].action, states[k].definition) = (step["name"]?.name, .init(record: step)) }
+      if k > 0 {
+        states[k].action = step["name"]?.name
+        states[k].definition = .init(record: step)
+      }
       guard offsets.count >= states.count else { continue }
       states[k].position = SourcePosition(file: file, line: UInt32(clamping: document.line(at: offsets[k])))
     }

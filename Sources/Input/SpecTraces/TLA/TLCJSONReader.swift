@@ -90,7 +90,8 @@ private struct TLCJSONScanner: StateScanner {
       return isFirst ? [from.state] : nil
     }
     lastNumber = to.number
-    (to.state.action, to.state.definition) = (action?.name, action)
+    to.state.action = action?.name
+    to.state.definition = action
     return isFirst ? [from.state, to.state] : [to.state]
   }
 
@@ -119,7 +120,8 @@ private struct TLCJSONScanner: StateScanner {
     let position = SourcePosition(
       file: file, line: UInt32(clamping: line), state: UInt32(clamping: number))
     var state = SpecState(variables: variables, position: position)
-    (state.number, state.hasSetsAsSequences) = (Int(position.state), true)
+    state.number = Int(position.state)
+    state.hasSetsAsSequences = true
     return (number, state)
   }
 }

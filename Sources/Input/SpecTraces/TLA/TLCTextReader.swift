@@ -37,7 +37,8 @@ public struct TLCTextReader: TraceReader {
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
     self.lines = lines
-    (self.symbols, keepsText) = (symbols, mapping.collector != nil)
+    self.symbols = symbols
+    keepsText = mapping.collector != nil
     file = symbols.file(lines.name)
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
   }
@@ -160,7 +161,8 @@ public struct TLCTextReader: TraceReader {
       var state = SpecState(
         variables: variables, action: header.action?.name,
         position: SourcePosition(file: file, line: UInt32(clamping: line)))
-      (state.number, state.definition) = (header.number, header.action)
+      state.number = header.number
+      state.definition = header.action
       if keepsText { state.printedText = String(decoding: text, as: UTF8.self) }
       interpreter.append(state, of: lines.name, to: &events)
       outcome.record(for: interpreter.group, in: symbols)

@@ -95,7 +95,10 @@ struct ClientEventBuilder {
     }
     operation.index = record.index
     // Jepsen replaces the value of an operation that timed out with the error.
-    if call.part == .answer(.indefinite) { (operation.value, operation.shownValue) = (.unknown, .unknown) }
+    if call.part == .answer(.indefinite) {
+      operation.value = .unknown
+      operation.shownValue = .unknown
+    }
     if record.action == .known(.read) { (operation.value, operation.shownValue) = value(value(of: record)) }
     return event(record, record.returnedAt, .clientReturned(operation))
   }

@@ -48,7 +48,7 @@ struct EtcdRaftMessage {
   /// One message carries the whole snapshot; Specula's extension puts its index and term in `index` and `logTerm`.
   private var snapshot: MessageBody? {
     guard let last = snapshotIndex else { return nil }
-    let isExtended = index.value ?? .zero > .zero
+    let isExtended = index.value.isKnownAbove(.zero)
     let snapshot = Snapshot(lastIncludedIndex: last, lastIncludedTerm: isExtended ? logTerm : .unknown)
     return .installSnapshotRequest(InstallSnapshotRequest(snapshot: snapshot, isDone: .known(true)))
   }

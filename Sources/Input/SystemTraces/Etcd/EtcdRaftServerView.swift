@@ -24,7 +24,7 @@ struct EtcdRaftServerView {
     switch (stage, name) {
     case (_, .initState): self = EtcdRaftServerView()
     case (.loading, .applyConfChange), (.blank, .applyConfChange), (.blank, .becomeFollower): break
-    case (.loading, .becomeFollower): stage = line.log.value ?? .zero > .zero ? .running : .blank
+    case (.loading, .becomeFollower): stage = line.log.value.isKnownAbove(.zero) ? .running : .blank
     case (.loading, _), (.blank, _), (.running, _): stage = .running
     }
   }

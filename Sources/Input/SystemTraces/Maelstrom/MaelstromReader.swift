@@ -29,9 +29,11 @@ package struct MaelstromReader: TraceReader {
   package init(_ lines: LineReader, symbols: TraceSymbols, options: RecordOptions = RecordOptions()) {
     parser = RecordParser(options.lexicon)
     layout = EntryLayout(options.lexicon)
-    (self.lines, self.symbols) = (lines, symbols)
+    self.lines = lines
+    self.symbols = symbols
     file = symbols.file(lines.name)
-    (dialect.showsMessages, dialect.coverage) = (true, .whole)
+    dialect.showsMessages = true
+    dialect.coverage = .whole
     let sample = Self.messages(in: lines.prefix(LineReader.probeLength), parser)
     hasBothDirections = Set(sample.compactMap(\.direction)).count == 2
     // An index of -1 stands for an empty log, so the implementation counts that index from 0.
@@ -101,7 +103,10 @@ package struct MaelstromReader: TraceReader {
       tally.lines += 1
       return line
     } catch {
-      if error.line != nil { (tally.lines, tally.badLines) = (tally.lines + 1, tally.badLines + 1) }
+      if error.line != nil {
+        tally.lines = tally.lines + 1
+        tally.badLines = tally.badLines + 1
+      }
       throw error
     }
   }

@@ -51,7 +51,8 @@ extension TaggedLineScanner {
     var json = JSONScanner()
     guard json.skipWhiteSpace(bytes) == UInt8(ascii: "{") else { return nil }
     var line = Line()
-    var (isTagged, hasEvent) = (false, false)
+    var isTagged = false
+    var hasEvent = false
     var eventBeforeTag: JSONScanner?
     try json.enterObject(bytes)
     while let key = try json.nextKey(bytes) {
@@ -68,7 +69,8 @@ extension TaggedLineScanner {
         hasEvent = true
         try event(&json, bytes, &line)
       case .event:
-        (hasEvent, eventBeforeTag) = (true, json)
+        hasEvent = true
+        eventBeforeTag = json
         try json.skipValue(bytes)
       }
     }
@@ -85,7 +87,8 @@ extension TaggedLineScanner {
     lazy var scanner = Self(symbols: TraceSymbols())
     var start = 0
     while let found = Platform.firstOffset(of: key, in: prefix.extracting(start...)) {
-      var (begin, end) = (start + found, start + found)
+      var begin = start + found
+      var end = start + found
       while begin > start, prefix[begin - 1] != UInt8(ascii: "\n") { begin -= 1 }
       while end < prefix.count, prefix[end] != UInt8(ascii: "\n") { end += 1 }
       if let line = try? scanner.scan(prefix.extracting(begin..<end)), line.identifiesFormat { return true }

@@ -94,15 +94,25 @@ public final class LineReader {
   /// Reads text that is already clean.
   convenience init(text: [UInt8]) {
     self.init(ByteSource(bytes: []), bufferLength: 1)
-    (buffer, unread, sourceHasEnded) = (text, text.indices, true)
+    buffer = text
+    unread = text.indices
+    sourceHasEnded = true
   }
 
   /// Continues at another reader's position; that reader must not be used again.
   private init(continuing other: LineReader) {
-    (source, stage, marks, unwrapping) = (other.source, other.stage, other.marks, other.unwrapping)
-    (lineLengthMaximum, readLength) = (other.lineLengthMaximum, other.readLength)
-    (buffer, unread, number) = (other.buffer, other.unread, other.number)
-    (sourceHasEnded, failure, mayUnwrap) = (other.sourceHasEnded, other.failure, false)
+    source = other.source
+    stage = other.stage
+    marks = other.marks
+    unwrapping = other.unwrapping
+    lineLengthMaximum = other.lineLengthMaximum
+    readLength = other.readLength
+    buffer = other.buffer
+    unread = other.unread
+    number = other.number
+    sourceHasEnded = other.sourceHasEnded
+    failure = other.failure
+    mayUnwrap = false
   }
 
   /// Moves to the next line; nil at the end.
@@ -168,8 +178,10 @@ public final class LineReader {
       // The last of these lines shows whether the time has gone back among them.
       let end = unread.lowerBound + length
       let last = buffer[unread.lowerBound..<end - 1].lastIndex(of: 0x0a).map { $0 + 1 } ?? unread.lowerBound
-      (unread, length) = (last..<unread.upperBound, end - last)
-      (number, count) = (number + count - 1, 1)
+      unread = last..<unread.upperBound
+      length = end - last
+      number = number + count - 1
+      count = 1
       copies.skip(skipped.count - 1)
       _ = copies.findsCopy(atStartOf: self)
     }
@@ -216,8 +228,10 @@ public final class LineReader {
   package func preview(length: Int = probeLength) -> LineReader {
     let text = prefix(length)
     let copy = LineReader(continuing: self)
-    (copy.buffer, copy.unread) = (text, text.indices)
-    (copy.sourceHasEnded, copy.failure) = (true, nil)
+    copy.buffer = text
+    copy.unread = text.indices
+    copy.sourceHasEnded = true
+    copy.failure = nil
     copy.copies = copies.map { CopyFilter(clock: $0.clock) }
     copy.copies?.ofOtherFiles = copies?.ofOtherFiles ?? []
     return copy
@@ -267,7 +281,11 @@ public final class LineReader {
   func insertStage(_ makeStage: (LineReader) -> any EntryReader) {
     let input = LineReader(continuing: self)
     input.copies = copies.take()
-    (buffer, unread, marks, sourceHasEnded, failure) = ([], 0..<0, [], false, nil)
+    buffer = []
+    unread = 0..<0
+    marks = []
+    sourceHasEnded = false
+    failure = nil
     stage = makeStage(input)
   }
 
@@ -305,7 +323,8 @@ public final class LineReader {
   /// Takes the number and the origin of the next line of a stage, and returns whether it is terminated.
   private func takeMark() throws(ReadingError) -> Bool {
     guard let mark = marks.popFirst() else { return true }
-    (number, origin) = (mark.number, mark.origin)
+    number = mark.number
+    origin = mark.origin
     if let fault = mark.fault { throw ReadingError(file: name, line: number, kind: fault.error.kind) }
     return mark.isTerminated
   }
@@ -382,10 +401,12 @@ public final class LineReader {
   private func append(_ entry: CollectedEntry) {
     if unread.isEmpty {
       buffer.removeAll(keepingCapacity: true)
-      (unread, marks) = (0..<0, [])
+      unread = 0..<0
+      marks = []
     } else if unread.lowerBound > unread.count {
       buffer.removeFirst(unread.lowerBound)
-      (unread, marks) = (buffer.indices, Array(marks)[...])
+      unread = buffer.indices
+      marks = Array(marks)[...]
     }
     var text = entry.fault == nil ? entry.text : []
     if unwrapping.removesColours, text.span.offset(of: "\u{1b}") != nil {

@@ -260,7 +260,8 @@ package enum Platform {
 
   /// Starts a program as `launch` does, but with pipes, and with its standard error in a file.
   package static func start(_ words: [String], errors: CInt) throws(Failure) -> Child {
-    var (input, output): ([CInt], [CInt]) = ([-1, -1], [-1, -1])
+    var input: [CInt] = [-1, -1]
+    var output: [CInt] = [-1, -1]
     try check(pipe(&input))
     try check(pipe(&output))
     // The child must not hold the other ends, or it would never see the end of its input.
@@ -301,9 +302,11 @@ package enum Platform {
   /// - Parameter streams: the child's first descriptors; its other standard streams are on /dev/null.
   private static func spawn(_ words: [String], streams: [CInt]) throws(Failure) -> pid_t {
     #if canImport(Darwin)
-      var (actions, attributes): (posix_spawn_file_actions_t?, posix_spawnattr_t?) = (nil, nil)
+      var actions: posix_spawn_file_actions_t? = nil
+      var attributes: posix_spawnattr_t? = nil
     #else
-      var (actions, attributes) = (posix_spawn_file_actions_t(), posix_spawnattr_t())
+      var actions = posix_spawn_file_actions_t()
+      var attributes = posix_spawnattr_t()
     #endif
     posix_spawn_file_actions_init(&actions)
     posix_spawnattr_init(&attributes)

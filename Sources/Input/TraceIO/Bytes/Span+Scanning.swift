@@ -46,8 +46,12 @@ extension Span<UInt8> {
   package func contains(phrase: [UInt8]) -> Bool { offset(ofPhrase: phrase) != nil }
 
   package var newlineCount: Int {
-    var (lines, position) = (0, 0)
-    while let newline = offset(of: "\n", from: position) { (lines, position) = (lines + 1, newline + 1) }
+    var lines = 0
+    var position = 0
+    while let newline = offset(of: "\n", from: position) {
+      lines = lines + 1
+      position = newline + 1
+    }
     return lines
   }
 

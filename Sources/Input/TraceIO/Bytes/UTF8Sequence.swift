@@ -6,13 +6,27 @@ package enum UTF8Sequence {
     let length: Int
     switch bytes[offset] {
     case 0x00...0x7f: return 1
-    case 0xc2...0xdf: (length, second) = (2, 0x80...0xbf)
-    case 0xe0: (length, second) = (3, 0xa0...0xbf)
-    case 0xed: (length, second) = (3, 0x80...0x9f)
-    case 0xe1...0xef: (length, second) = (3, 0x80...0xbf)
-    case 0xf0: (length, second) = (4, 0x90...0xbf)
-    case 0xf1...0xf3: (length, second) = (4, 0x80...0xbf)
-    case 0xf4: (length, second) = (4, 0x80...0x8f)
+    case 0xc2...0xdf:
+      length = 2
+      second = 0x80...0xbf
+    case 0xe0:
+      length = 3
+      second = 0xa0...0xbf
+    case 0xed:
+      length = 3
+      second = 0x80...0x9f
+    case 0xe1...0xef:
+      length = 3
+      second = 0x80...0xbf
+    case 0xf0:
+      length = 4
+      second = 0x90...0xbf
+    case 0xf1...0xf3:
+      length = 4
+      second = 0x80...0xbf
+    case 0xf4:
+      length = 4
+      second = 0x80...0x8f
     default: return nil
     }
     guard bytes.count - offset >= length, second.contains(bytes[offset + 1]) else { return nil }

@@ -54,7 +54,8 @@ final class CSVEntries: EntryReader {
       var separators = Array(",;\t|".utf8)
       let hint = prefix.byte(start).is("\"") ? start + 1 : start
       if prefix.matches("sep=", at: hint), let newline = prefix.offset(of: "\n", from: hint, limit: 10) {
-        (separators, start) = ([prefix.byte(hint + 4)], newline + 1)
+        separators = [prefix.byte(hint + 4)]
+        start = newline + 1
       }
       guard !prefix.byte(start).is("{"), let end = prefix.offset(of: "\n", from: start, limit: 1 << 16),
         // JSON after a prefix has quoted cells too.
@@ -78,7 +79,10 @@ final class CSVEntries: EntryReader {
             && !$0.contains(where: { $0.isOne(of: "={") })
         })
       else { return nil }
-      (separator, titles, textColumn, length) = (best.separator, best.titles, column, end + 1)
+      separator = best.separator
+      titles = best.titles
+      textColumn = column
+      length = end + 1
       let later = CSVRow(line, separator: best.separator, isPadded: false).cells.dropFirst()
       isPadded = !later.isEmpty && later.allSatisfy { !$0.isQuoted && $0.text.first == 0x20 }
       self.fields = fields
@@ -126,7 +130,8 @@ final class CSVEntries: EntryReader {
   }
 
   private func entry(of cells: [CSVRow.Cell], number: Int) -> CollectedEntry {
-    var (fields, labels) = (EntryFields(), LineOrigin())
+    var fields = EntryFields()
+    var labels = LineOrigin()
     for case (let field?, let cell) in zip(header.fields, cells) where !field.isText {
       fields.take(field, cell.trimmed)
     }
@@ -137,7 +142,8 @@ final class CSVEntries: EntryReader {
     entry.origin.time = fields.timestamp.map(time)
     if header.fields[header.textColumn]?.role == .body, let record = try? JSONEntry(text.span) {
       entry.text = record.entry(in: text.span, number: number).text
-      (entry.spansLines, labels) = (false, record.fields.origin)
+      entry.spansLines = false
+      labels = record.fields.origin
     }
     entry.origin.complete(with: labels)
     return entry

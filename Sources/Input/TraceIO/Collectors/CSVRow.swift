@@ -23,7 +23,10 @@ struct CSVRow {
     private let isPadded: Bool
     private var state = State.start
 
-    init(separator: UInt8, isPadded: Bool) { (self.separator, self.isPadded) = (separator, isPadded) }
+    init(separator: UInt8, isPadded: Bool) {
+      self.separator = separator
+      self.isPadded = isPadded
+    }
 
     var isInQuotes: Bool { state == .quoted }
 

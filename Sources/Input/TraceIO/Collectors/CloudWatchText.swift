@@ -10,7 +10,8 @@ enum CloudWatchText {
     guard let (text, stream, time) = row(entry.text[...]) else { return }
     entry.text = Array(text)
     entry.origin.source = stream.map { LineSource(name: Array($0), kind: .collector) } ?? entry.origin.source
-    (entry.origin.time, entry.origin.isDelimited) = (time, true)
+    entry.origin.time = time
+    entry.origin.isDelimited = true
   }
 
   private static func row(_ line: ArraySlice<UInt8>)

@@ -146,7 +146,8 @@ final class JSONDocumentEntries: EntryReader {
 
   /// The fields of `["title", …]` or `[{"name":"title"}, …]`.
   private static func columns(_ bytes: Span<UInt8>) throws(JSONError) -> [ExportField?] {
-    var (scanner, columns) = (JSONScanner(toleratesInvalidUTF8: true), [ExportField?]())
+    var scanner = JSONScanner(toleratesInvalidUTF8: true)
+    var columns = [ExportField?]()
     try scanner.enterArray(bytes)
     while try scanner.nextElement(bytes) {
       var title: JSONString?

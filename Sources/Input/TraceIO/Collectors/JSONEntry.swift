@@ -54,7 +54,8 @@ struct JSONEntry {
     try scanner.end(bytes)
     fields.take(labels, withText: false)
     if let parsedText, !hasLoggerKeys, fields.text == nil, fields[.place] != nil {
-      (body, isMarked) = (parsedText, true)
+      body = parsedText
+      isMarked = true
     }
   }
 
@@ -122,7 +123,8 @@ struct JSONEntry {
   private mutating func scanObject(_ bytes: Span<UInt8>, _ scanner: inout JSONScanner) throws(JSONError) {
     try scanner.enterObject(bytes)
     while let key = try scanner.nextKey(bytes) {
-      let (field, kind) = (ExportField.named(bytes, key.range), try scanner.kind(bytes))
+      let field = ExportField.named(bytes, key.range)
+      let kind = try scanner.kind(bytes)
       if field?.role == .logger { hasLoggerKeys = true }
       if field?.role == .marker { isMarked = true }
       if kind == .object {
@@ -159,7 +161,8 @@ struct JSONEntry {
     try inner.scanObject(bytes, &scanner)
     fields.take(inner.fields, withText: inner.isRecord)
     if inner.isRecord {
-      (isMarked, textPlace) = (true, inner.textPlace)
+      isMarked = true
+      textPlace = inner.textPlace
       body = inner.body.isEmpty ? start..<scanner.position : inner.body
     } else if holdsText, inner.hasLoggerKeys {
       parsedText = start..<scanner.position
@@ -231,7 +234,8 @@ struct JSONEntry {
   private static func value(ofArray bytes: Span<UInt8>, _ scanner: inout JSONScanner) throws(JSONError)
     -> [UInt8]?
   {
-    var (string, octets): ([UInt8]?, [UInt8]) = (nil, [])
+    var string: [UInt8]? = nil
+    var octets: [UInt8] = []
     try scanner.enterArray(bytes)
     while try scanner.nextElement(bytes) {
       switch try scanner.kind(bytes) {
@@ -278,7 +282,8 @@ struct JSONEntry {
   private static func compact(_ json: Span<UInt8>) -> [UInt8] {
     var text: [UInt8] = []
     text.reserveCapacity(json.count)
-    var (isInString, isEscaped) = (false, false)
+    var isInString = false
+    var isEscaped = false
     for i in json.indices {
       let byte = json[i]
       if isInString || !byte.isWhiteSpace { text.append(byte) }

@@ -67,7 +67,8 @@ final class JoinedEntries: EntryReader {
 
   private func take(_ index: Int, isTerminated: Bool) -> CollectedEntry {
     var (entry, length) = pending.remove(at: index)
-    (entry.isPartial, entry.isTerminated) = (false, isTerminated)
+    entry.isPartial = false
+    entry.isTerminated = isTerminated
     if length > entry.text.count {
       let kind = ReadingError.Kind.lineTooLong(length: length, maximum: lengthMaximum)
       entry.fault = CollectedEntry.Fault(ReadingError(file: "", kind: kind))

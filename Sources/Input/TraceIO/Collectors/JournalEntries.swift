@@ -115,7 +115,8 @@ final class JournalEntries: EntryReader {
     let stated = window.withBytes { bytes in (0..<8).reduce(UInt64(0)) { $0 | UInt64(bytes[$1]) << (8 * $1) }
     }
     window.advance(by: 8)
-    let (number, length) = (window.line, Int(clamping: stated))
+    let number = window.line
+    let length = Int(clamping: stated)
     // The length is wrong if colour codes or carriage returns were removed from the value.
     guard length <= window.recordLengthMaximum, try window.reach(length + 1),
       window.withBytes({ $0[length].is("\n") && !Self.hasField(in: $0.extracting(first: length + 1)) })
@@ -140,7 +141,8 @@ final class JournalEntries: EntryReader {
     guard let message = draft.message else { return nil }
     var entry = draft.fields.entry(message.text, number: message.number)
     entry.origin.time = entry.origin.time ?? draft.time
-    (entry.isTerminated, entry.spansLines) = (message.isTerminated, message.spansLines)
+    entry.isTerminated = message.isTerminated
+    entry.spansLines = message.spansLines
     return entry
   }
 }

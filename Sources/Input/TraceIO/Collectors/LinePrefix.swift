@@ -25,7 +25,8 @@ package enum LinePrefix: CaseIterable {
 
     fileprivate init(end: Int, time: Int64? = nil, source: LineSource? = nil) {
       self.end = end
-      (origin.time, origin.source) = (time, source)
+      origin.time = time
+      origin.source = source
     }
   }
 
@@ -75,12 +76,14 @@ package enum LinePrefix: CaseIterable {
 
   private static func containerRuntime(_ line: Span<UInt8>) -> Match? {
     guard let time = isoTime(line) else { return nil }
-    let (isError, tag) = (line.matches(" stderr ", at: time.end), line.byte(time.end + 8))
+    let isError = line.matches(" stderr ", at: time.end)
+    let tag = line.byte(time.end + 8)
     guard isError || line.matches(" stdout ", at: time.end), tag.is("F") || tag.is("P"),
       line.count == time.end + 9 || line.byte(time.end + 9).is(" ")
     else { return nil }
     var match = Match(end: min(time.end + 10, line.count), time: time.nanoseconds)
-    (match.isFromStandardError, match.isPartial) = (isError, tag.is("P"))
+    match.isFromStandardError = isError
+    match.isPartial = tag.is("P")
     return match
   }
 
@@ -111,7 +114,8 @@ package enum LinePrefix: CaseIterable {
     let start = time.map { $0.end + 1 } ?? 0
     guard line.byte(start).is("{"), line.byte(start + 1).isLetter || line.matches("} ", at: start + 1)
     else { return nil }
-    var (fields, position) = (EntryFields(), start + 1)
+    var fields = EntryFields()
+    var position = start + 1
     while !line.byte(position).is("}") {
       let equals = endOfName(line, from: position)
       guard line.matches("=\"", at: equals), let quote = line.offset(of: "\"", from: equals + 2) else {
@@ -136,7 +140,8 @@ package enum LinePrefix: CaseIterable {
     // `--no-hostname` leaves only the program.
     if !line.byte(host.upperBound).is(" ") { host = end..<end }
     let program = host.upperBound + 1..<endOfName(line, from: host.upperBound + 1)
-    var (process, colon) = (0..<0, program.upperBound)
+    var process = 0..<0
+    var colon = program.upperBound
     if line.byte(colon).is("[") {
       process = colon + 1..<line.skipping(from: colon + 1, while: \.isDigit)
       guard !process.isEmpty, line.byte(process.upperBound).is("]") else { return nil }
@@ -200,7 +205,8 @@ struct PrefixRemover {
     let outer = entry.origin
     entry.text.removeFirst(match.end)
     entry.origin = match.origin
-    (entry.isFromStandardError, entry.isPartial) = (match.isFromStandardError, match.isPartial)
+    entry.isFromStandardError = match.isFromStandardError
+    entry.isPartial = match.isPartial
     entry.origin.complete(with: outer)
   }
 

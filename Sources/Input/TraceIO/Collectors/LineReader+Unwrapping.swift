@@ -49,7 +49,8 @@ extension LineReader {
       LineEntries(lines) { entry in
         guard !kept.contains(entry.origin.source) else { return }
         guard belongsToTrace(entry.text + [0x0a]) else {
-          let (text, number) = (entry.text, entry.number)
+          let text = entry.text
+          let number = entry.number
           unwrapping.unread.consider(text.span, .unknownFormat, line: unwrapping.line(of: number))
           return entry.text = []
         }

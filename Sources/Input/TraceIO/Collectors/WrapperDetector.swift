@@ -73,7 +73,8 @@ package struct WrapperDetector {
 
   /// The first lines that are not empty.
   static func firstLines(of prefix: [UInt8], count: Int = sampleCount) -> [ArraySlice<UInt8>] {
-    var (lines, start): ([ArraySlice<UInt8>], Int) = ([], 0)
+    var lines: [ArraySlice<UInt8>] = []
+    var start = 0
     while start < prefix.count, lines.count < count {
       let newline = prefix.span.offset(of: "\n", from: start) ?? prefix.count
       let end = newline > start && prefix[newline - 1] == 0x0d ? newline - 1 : newline

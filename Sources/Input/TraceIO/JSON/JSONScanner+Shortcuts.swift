@@ -14,7 +14,8 @@ extension JSONScanner {
     guard let (number, end) = table.number(quotedAt: offset, in: bytes), end < bytes.count,
       bytes[end] == UInt8(ascii: ":")
     else { return nil }
-    (position, isAtFirst) = (end &+ 1, false)
+    position = end &+ 1
+    isAtFirst = false
     return number
   }
 

@@ -52,8 +52,11 @@ extension JSONWriter {
     case 0x0c: place[1] = UInt8(ascii: "f")
     case 0x0d: place[1] = UInt8(ascii: "r")
     default:
-      (place[1], place[2], place[3]) = (UInt8(ascii: "u"), UInt8(ascii: "0"), UInt8(ascii: "0"))
-      (place[4], place[5]) = ((byte >> 4).hexadecimalDigit, (byte & 0xf).hexadecimalDigit)
+      place[1] = UInt8(ascii: "u")
+      place[2] = UInt8(ascii: "0")
+      place[3] = UInt8(ascii: "0")
+      place[4] = (byte >> 4).hexadecimalDigit
+      place[5] = (byte & 0xf).hexadecimalDigit
       return 6
     }
     return 2

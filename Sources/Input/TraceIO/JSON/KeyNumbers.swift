@@ -25,7 +25,9 @@ package struct KeyNumbers: Sendable {
       heads.append(head)
       slots[slot] = UInt16(heads.count)
     }
-    (self.heads, self.keys, self.slots) = (heads, keys, slots)
+    self.heads = heads
+    self.keys = keys
+    self.slots = slots
   }
 
   /// Looks up a range of bytes.

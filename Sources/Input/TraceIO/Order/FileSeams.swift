@@ -43,7 +43,10 @@ package struct FileSeams {
   private var novelty = Novelty.new
 
   /// Starts at one file of a sequence, ignoring the earlier ones.
-  package init(_ sequence: FileSequence, from file: Int) { (self.sequence, current) = (sequence, file) }
+  package init(_ sequence: FileSequence, from file: Int) {
+    self.sequence = sequence
+    current = file
+  }
 
   /// The file that may continue the current one.
   package var next: LineReader? { upcoming?.lines }
@@ -120,7 +123,10 @@ package struct FileSeams {
       file.lines.copies?.followsOtherFile = true
     }
     novelty = .new
-    if overlap == nil { (seen, endOfSeen) = ([], nil) }
+    if overlap == nil {
+      seen = []
+      endOfSeen = nil
+    }
     current += 1
   }
 
@@ -134,7 +140,7 @@ package struct FileSeams {
     // Two collectors keep different lines of other programs, so those about Raft decide if there are any.
     for samples in [file.raftLines, file.firstLines] {
       // At least three quarters of the samples from the covered period must be copies.
-      let covered = samples.filter { stepBack(of: $0) ?? 0 > 0 }
+      let covered = samples.filter { stepBack(of: $0).isKnownAbove(0) }
       if !covered.isEmpty { return covered.count { seen.contains($0.fingerprint) } * 4 >= covered.count * 3 }
     }
     // The overlap lies within one instant.

@@ -57,7 +57,8 @@ package struct FileSequence {
     var parents = Array(files.indices)
     func root(_ i: Int) -> Int { parents[i] == i ? i : root(parents[i]) }
     func unite(_ a: Int, _ b: Int) {
-      let (a, b) = (root(a), root(b))
+      let a = root(a)
+      let b = root(b)
       parents[max(a, b)] = min(a, b)
     }
     var owners: [Mark: Int] = [:]
@@ -98,7 +99,8 @@ package struct FileSequence {
   /// Whether two files begin together and their names differ only in a number or a letter, as those of two servers do.
   private static func areSiblings(_ a: LogFile, _ b: LogFile) -> Bool {
     guard a.firstLines.first?.fingerprint == b.firstLines.first?.fingerprint else { return false }
-    let (first, second) = (a.lines.name, b.lines.name)
+    let first = a.lines.name
+    let second = b.lines.name
     return first.filter { !$0.isNumber } == second.filter { !$0.isNumber }
       || first.count == second.count && zip(first, second).count { $0 != $1 } == 1
   }
@@ -120,7 +122,8 @@ package struct FileSequence {
   }
 
   private static func link(from older: LogFile, to newer: LogFile, in all: [LogFile]) -> Link {
-    let (first, second) = (older.name.place, newer.name.place)
+    let first = older.name.place
+    let second = newer.name.place
     if older.name.log == newer.name.log, first != second {
       if first < second, first.isRight(before: second) { return .rotation(isUsual: true) }
       if second < first, second.isRight(before: first) { return .rotation(isUsual: false) }

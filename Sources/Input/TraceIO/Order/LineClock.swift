@@ -8,7 +8,11 @@ package struct LineClock {
     var hasYear: Bool
     var hasZone: Bool
 
-    init(_ stamp: Timestamp) { (hasDate, hasYear, hasZone) = (stamp.hasDate, stamp.hasYear, stamp.hasZone) }
+    init(_ stamp: Timestamp) {
+      hasDate = stamp.hasDate
+      hasYear = stamp.hasYear
+      hasZone = stamp.hasZone
+    }
   }
 
   /// The number of lines with a time from which the kind is chosen.
@@ -26,7 +30,8 @@ package struct LineClock {
   /// Chooses the program's own timestamps, or a collector's if the program's are rare or lack a date.
   package init(for preview: LineReader) {
     var counts: [(kind: Kind, count: Int)] = []
-    var (collected, sampled) = (0, 0)
+    var collected = 0
+    var sampled = 0
     preview.forEachLine { text, origin in
       let own = Timestamp.first(in: text).map(Kind.init)
       if let own {

@@ -22,8 +22,11 @@ extension LineReader {
     guard let examination = examination.take() else { return nil }
     unwrapping.wasExamined = true
     let foreign = copies?.ofOtherFiles ?? []
-    let (clock, result) = (examination.clock, examination.result())
-    let (timed, plan, length) = (result.timed, result.plan, result.length)
+    let clock = examination.clock
+    let result = examination.result()
+    let timed = result.timed
+    let plan = result.plan
+    let length = result.length
     var times = [[WallTime]](repeating: [], count: timed.logCount)
     for line in timed.lines { times[Int(line.log)] += line.time.map(WallTime.init(nanoseconds:)).asList }
     unwrapping.strayTimes = times.reduce(into: [:]) { $0.merge(StrayTimes.replacements(in: $1)) { $1 } }

@@ -33,9 +33,15 @@ package struct LogFile {
     _ lines: LineReader, number: Int, examined: ExaminedLines, format: String, isFromKnownSystem: Bool,
     isAboutRaft: (Span<UInt8>) -> Bool, server: () -> String?
   ) {
-    (self.lines, self.number, self.examined) = (lines, number, examined)
-    (self.format, self.isFromKnownSystem, name) = (format, isFromKnownSystem, RotatedName(lines.name))
-    var (first, raft, sources): ([Sample], [Sample], Set<LineSource>) = ([], [], [])
+    self.lines = lines
+    self.number = number
+    self.examined = examined
+    self.format = format
+    self.isFromKnownSystem = isFromKnownSystem
+    name = RotatedName(lines.name)
+    var first: [Sample] = []
+    var raft: [Sample] = []
+    var sources: Set<LineSource> = []
     lines.preview().forEachLine { text, origin in
       guard let stamp = examined.clock.stamp(of: text, origin) else { return true }
       let sample = Sample(
@@ -47,7 +53,9 @@ package struct LogFile {
       return raft.count < Self.sampleCount || !sources.isEmpty
     }
     if raft.isEmpty { sources = Set(first.compactMap(\.log).filter { !$0.name.isEmpty }) }
-    (firstLines, raftLines, self.sources) = (first, raft, sources)
+    firstLines = first
+    raftLines = raft
+    self.sources = sources
     if sources.isEmpty, isFromKnownSystem, !first.isEmpty { self.server = server() }
     isBlank = first.isEmpty && lines.prefix(LineReader.probeLength).count < LineReader.probeLength
   }

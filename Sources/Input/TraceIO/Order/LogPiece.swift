@@ -57,7 +57,8 @@ struct LogPiece {
     guard let aFirst = a.first, let aLast = a.last, let bFirst = b.first, let bLast = b.last else {
       return a + b
     }
-    let (low, high) = (max(aFirst.time, bFirst.time), min(aLast.time, bLast.time))
+    let low = max(aFirst.time, bFirst.time)
+    let high = min(aLast.time, bLast.time)
     func overlap(_ lines: [Line]) -> Int { lines.count { $0.time >= low && $0.time <= high } }
     // Copies are removed from the side that may be a filtered version of the other.
     let (whole, other) = (overlap(a), a.count) >= (overlap(b), b.count) ? (a, b) : (b, a)
@@ -84,9 +85,11 @@ struct LogPiece {
   /// Merges by time, and returns the lengths of the blocks that each side gave in turn.
   private static func interleave(_ a: [Line], _ b: [Line], marksSeams: Bool) -> (lines: [Line], blocks: [Int])
   {
-    var (lines, blocks): ([Line], [Int]) = ([], [])
+    var lines: [Line] = []
+    var blocks: [Int] = []
     lines.reserveCapacity(a.count + b.count)
-    var (i, j) = (0, 0)
+    var i = 0
+    var j = 0
     // On equal times the current side continues. If both begin at the same time, the one that ends first is the older.
     var takesA = a.last?.time ?? .min <= b.last?.time ?? .min
     while i < a.count || j < b.count {
@@ -115,8 +118,10 @@ struct LogPiece {
       lines[start..<end].compactMap { entries[$0.index].mentionedTerm }.sorted()
     }
     return starts.indices.dropFirst().allSatisfy { block in
-      let (earlier, later) = (terms[block - 1], terms[block])
-      let (last, first) = (lines[starts[block] - 1], lines[starts[block]])
+      let earlier = terms[block - 1]
+      let later = terms[block]
+      let last = lines[starts[block] - 1]
+      let first = lines[starts[block]]
       let gap = first.time.stepBack(from: last.time).magnitude
       // A clock is unlikely to be set back by exactly the amount that makes the blocks adjoin.
       guard last.index > first.index, gap > 2 * Int64.second, let low = later.first, let high = later.last

@@ -22,7 +22,8 @@ final class OrderExamination: @unchecked Sendable {
 
   /// - Parameter isSeparate: whether the lines share no state with another reader.
   init(of lines: LineReader, clock: LineClock, isSeparate: Bool) {
-    (self.lines, self.clock) = (lines, clock)
+    self.lines = lines
+    self.clock = clock
     guard isSeparate, Platform.processorCount > 1 else { return }
     DispatchQueue(label: "raft-trace.order").async(group: done) { self.outcome = self.examine() }
   }
@@ -36,7 +37,8 @@ final class OrderExamination: @unchecked Sendable {
   }
 
   private func examine() -> Result {
-    var (timed, length) = (TimedLines(clock: clock, capacity: Self.lineMaximum), 0)
+    var timed = TimedLines(clock: clock, capacity: Self.lineMaximum)
+    var length = 0
     lines.take()?.forEachLine { text, origin in
       timed.append(text, origin)
       length += text.count + 1

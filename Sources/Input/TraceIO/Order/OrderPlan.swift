@@ -129,11 +129,13 @@ private struct Direction {
 
   init(_ timed: TimedLines) {
     var latest = [(time: Int64, stream: Int32)?](repeating: nil, count: timed.logCount)
-    var (firstTime, latestTime): (Int64?, Int64?) = (nil, nil)
+    var firstTime: Int64? = nil
+    var latestTime: Int64? = nil
     for line in timed.lines {
       guard let time = line.time else { continue }
       overall.add(from: latestTime, to: time)
-      (firstTime, latestTime) = (firstTime ?? time, time)
+      firstTime = firstTime ?? time
+      latestTime = time
       if let before = latest[Int(line.log)] {
         if before.stream == line.stream {
           withinStreams.add(from: before.time, to: time)

@@ -63,9 +63,15 @@ package struct OrderWatch {
       }
       if progress.isRaftEvent { latestTime = time }
       if let term = progress.term, self.term > 0, term > self.term { hasAdvanced = true }
-      if let term = progress.term { (self.term, termTime, termLine) = (term, time, line) }
+      if let term = progress.term {
+        self.term = term
+        termTime = time
+        termLine = line
+      }
       if let term = progress.entryTerm, term > self.term {
-        (self.term, termTime, termLine) = (term, time, line)
+        self.term = term
+        termTime = time
+        termLine = line
       }
       if progress.commitIndex != nil || progress.appliedIndex != nil { indexLine = line }
       commitIndex = max(progress.isStart ? 0 : commitIndex, progress.commitIndex ?? 0)
@@ -94,7 +100,8 @@ package struct OrderWatch {
   private var partCount = 1
 
   package init(of file: FileID, isFromKnownSystem: Bool) {
-    (self.file, self.isFromKnownSystem) = (file, isFromKnownSystem)
+    self.file = file
+    self.isFromKnownSystem = isFromKnownSystem
   }
 
   /// Records how the lines of the next file were ordered; their numbers begin after `offset`.
@@ -127,16 +134,20 @@ package struct OrderWatch {
     var part = parts.removeValue(forKey: owner) ?? Part(file: file)
     defer { parts[owner] = part }
     if Self.wrapsAround(from: part.time, to: time) {
-      (part.time, part.latestTime, part.stepTime) = (time, time, .min)
+      part.time = time
+      part.latestTime = time
+      part.stepTime = .min
     }
     var cause: OrderDoubts.Cause?
     if partCount < Self.partMaximum, contradicts(part, progress, at: time, line: line) {
-      (part, cause) = (Part(file: symbols.part(of: file)), .progressGoesBack)
+      part = Part(file: symbols.part(of: file))
+      cause = .progressGoesBack
       partCount += 1
     } else if progress.isRaftEvent, time.stepBack(from: part.latestTime) > .second {
       cause = .timeGoesBack
     } else if followsGap {
-      (cause, followsGap) = (.filesNotAdjacent, false)
+      cause = .filesNotAdjacent
+      followsGap = false
     }
     let position = SourcePosition(file: part.file, line: line)
     if let cause { doubts.add(cause, at: position, of: owner.server) }
@@ -149,7 +160,8 @@ package struct OrderWatch {
 
   /// Whether a line shows a lower term or index than the part, where the timestamps do not confirm the order.
   private func contradicts(_ part: Part, _ progress: Progress, at time: Int64, line: UInt32) -> Bool {
-    let (termFalls, indexFalls) = (part.hasHigherTerm(than: progress), part.hasHigherIndex(than: progress))
+    let termFalls = part.hasHigherTerm(than: progress)
+    let indexFalls = part.hasHigherIndex(than: progress)
     guard termFalls || indexFalls else { return false }
     let earlier = termFalls ? part.termLine : part.indexLine
     if seams.contains(where: { $0 > earlier && $0 <= line }) { return true }
@@ -164,7 +176,8 @@ package struct OrderWatch {
   /// Whether a change of role or a vote certainly followed the previous one, which one thread logs in order.
   private func isInOrder(_ step: UInt64, at time: Int64, in part: inout Part) -> Bool {
     let previous = hasSeveralFiles ? max(part.stepTime, part.latestTime) : part.stepTime
-    let (isEarlier, isTied) = (time.stepBack(from: previous) > 0, time == part.stepTime)
+    let isEarlier = time.stepBack(from: previous) > 0
+    let isTied = time == part.stepTime
     if !isTied { part.steps.removeAll(keepingCapacity: true) }
     let isRepeated = isFromKnownSystem && part.steps.contains(step)
     if part.steps.count < Self.stepMaximum { part.steps.append(step) }

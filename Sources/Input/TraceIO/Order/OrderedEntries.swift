@@ -117,13 +117,16 @@ final class OrderedEntries: EntryReader {
         textLength += entry.text.count
         held.append(entry)
       } catch {
-        (failure, hasEnded) = (error, true)
+        failure = error
+        hasEnded = true
       }
     }
   }
 
   private func refuse(_ kind: ReadingError.Kind) -> ReadingError? {
-    (held, hasEnded, failure) = ([], true, ReadingError(file: name, kind: kind))
+    held = []
+    hasEnded = true
+    failure = ReadingError(file: name, kind: kind)
     return failure
   }
 
@@ -137,7 +140,8 @@ final class OrderedEntries: EntryReader {
     unwrapping.noteSorted(plan.indices.map { UInt32(clamping: held[$0].number) })
     unwrapping.copyCount += plan.copyCount
     for (position, index) in plan.indices.enumerated() {
-      (held[index].number, held[index].spansLines) = (position + 1, false)
+      held[index].number = position + 1
+      held[index].spansLines = false
     }
   }
 

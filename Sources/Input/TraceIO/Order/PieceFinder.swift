@@ -23,8 +23,10 @@ struct PieceFinder {
 
   /// - Parameter indices: the lines of one log.
   init(_ indices: [Int], _ all: [TimedLines.Line]) {
-    (self.indices, self.all) = (indices, all)
-    var (steps, latest) = (TimeSteps(), Int64?.none)
+    self.indices = indices
+    self.all = all
+    var steps = TimeSteps()
+    var latest = Int64?.none
     for index in indices {
       steps.add(from: latest, to: all[index].time)
       latest = all[index].time ?? latest
@@ -74,13 +76,15 @@ struct PieceFinder {
   func pieces() -> [(range: Range<Int>, isReversed: Bool)] {
     guard !anchors.isEmpty else { return [(indices.indices, false)] }
     var pieces: [(range: Range<Int>, isReversed: Bool)] = []
-    var (first, start) = (0, 0)
+    var first = 0
+    var start = 0
     while first < anchors.count {
       let isReversed = descends(from: first)
       let next = isReversed ? endOfDescent(from: first) : endOfAscent(from: first)
       let end = next < anchors.count ? boundary(before: next) : indices.count
       pieces.append((start..<end, isReversed))
-      (first, start) = (next, end)
+      first = next
+      start = end
     }
     return pieces
   }

@@ -40,14 +40,16 @@ package enum StrayTimes {
     let last = runs.count - 1
     /// Whether an end is far from its neighbour, which agrees with the line after it; `direction` points inward.
     func isStrayEnd(_ end: Int, _ direction: Int) -> Bool {
-      let (near, far) = (runs[end + direction].time, runs[end + 2 * direction].time)
+      let near = runs[end + direction].time
+      let far = runs[end + 2 * direction].time
       let distance = (near - runs[end].time) * direction
       let next = (far - near) * direction
       return next > -disorderMinimum && next < distanceMinimum
         && (far - runs[end].time).magnitude > disorderMinimum
         && (distance > distanceMinimum || (distance < -disorderMinimum && distance + next < .zero))
     }
-    (isStray[0], isStray[last]) = (isStrayEnd(0, 1), isStrayEnd(last, -1))
+    isStray[0] = isStrayEnd(0, 1)
+    isStray[last] = isStrayEnd(last, -1)
     for i in 1..<last where !isStray[i - 1] && !isStray[i + 1] {
       isStray[i] = contradicts(runs[i].time, between: runs[i - 1].time, runs[i + 1].time, by: disorderMinimum)
     }

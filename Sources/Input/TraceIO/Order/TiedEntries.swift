@@ -8,13 +8,18 @@ struct TiedEntries {
   private let entries: [CollectedEntry]
   private let times: [Int64]
 
-  init(_ entries: [CollectedEntry], times: [Int64]) { (self.entries, self.times) = (entries, times) }
+  init(_ entries: [CollectedEntry], times: [Int64]) {
+    self.entries = entries
+    self.times = times
+  }
 
   /// Reorders each run of indices whose entries have the same time.
   func order(_ indices: inout [Int]) -> Outcome {
     let ties = instants(in: indices)
     guard ties.count < indices.count else { return .determined }
-    var (ownTimes, phases, pairCount) = (TimeSteps(), TimeSteps(), 0)
+    var ownTimes = TimeSteps()
+    var phases = TimeSteps()
+    var pairCount = 0
     for tie in ties where tie.count > 1 {
       var latest: [LineSource?: Int64?] = [:]
       addPhases(of: indices[tie], to: &phases)
@@ -73,7 +78,8 @@ struct TiedEntries {
 
   /// The ranges of neighbours with the same time.
   private func instants(in indices: [Int]) -> [Range<Int>] {
-    var (runs, start): ([Range<Int>], Int) = ([], 0)
+    var runs: [Range<Int>] = []
+    var start = 0
     for end in indices.indices.map({ $0 + 1 })
     where end == indices.count || times[indices[start]] != times[indices[end]] {
       runs.append(start..<end)

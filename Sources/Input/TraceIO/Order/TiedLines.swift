@@ -35,7 +35,9 @@ final class TiedLines: EntryReader {
   private var count = 0
 
   init(_ entries: any EntryReader, clock: LineClock, order: any InstantOrder) {
-    (self.entries, self.clock, self.order) = (entries, clock, order)
+    self.entries = entries
+    self.clock = clock
+    self.order = order
   }
 
   func next() throws(ReadingError) -> CollectedEntry? {
@@ -47,7 +49,8 @@ final class TiedLines: EntryReader {
 
   /// The next entries that share a timestamp; an instant that is too large to hold is split.
   private func nextInstant() -> [CollectedEntry] {
-    var (held, length): ([CollectedEntry], Int) = ([], 0)
+    var held: [CollectedEntry] = []
+    var length = 0
     var instant: Int64?
     while length < OrderedEntries.examinedLengthMaximum, let entry = upcoming.take() ?? nextEntry() {
       let time = entry.origin.time ?? ownTime(of: entry) ?? instant

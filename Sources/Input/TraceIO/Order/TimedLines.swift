@@ -48,7 +48,8 @@ struct TimedLines {
 
   mutating func append(_ text: Span<UInt8>, _ origin: LineOrigin, stream: Int32 = 0) {
     sections.consider(text, at: lines.count)
-    let (time, log) = (clock.time(of: text, origin), log(of: origin.source))
+    let time = clock.time(of: text, origin)
+    let log = log(of: origin.source)
     lines.append(
       Line(
         fingerprint: clock.fingerprint(of: text, origin), log: log, stream: stream, time: time,
@@ -105,15 +106,20 @@ extension LineClock {
   func fingerprint(of text: Span<UInt8>, _ origin: LineOrigin) -> UInt64 {
     let time = isFromProgram ? 0 : UInt64(bitPattern: origin.time ?? 0)
     return text.withUnsafeBytes { bytes in
-      var (hash, offset) = (time ^ UInt64(bytes.count), 0)
+      var hash = time ^ UInt64(bytes.count)
+      var offset = 0
       func word(at offset: Int) -> UInt64 { bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self) }
       // One multiplication mixes two words. The first constant is no valid UTF-8, so text cannot cancel it.
       while offset &+ 16 <= bytes.count {
         let product = (word(at: offset) ^ 0x9e37_79b9_7f4a_7cf5).multipliedFullWidth(
           by: word(at: offset &+ 8) ^ hash ^ 0xd6e8_feb8_6659_fd93)
-        (hash, offset) = (product.high ^ product.low, offset &+ 16)
+        hash = product.high ^ product.low
+        offset = offset &+ 16
       }
-      if offset &+ 8 <= bytes.count { (hash, offset) = ((hash ^ word(at: offset)).mixed, offset &+ 8) }
+      if offset &+ 8 <= bytes.count {
+        hash = (hash ^ word(at: offset)).mixed
+        offset = offset &+ 8
+      }
       var rest: UInt64 = 0
       for i in offset..<bytes.count { rest = rest << 8 | UInt64(bytes[i]) }
       return (hash.mixed ^ rest).mixed

@@ -20,8 +20,10 @@ extension [UInt8] {
     defer { deflateEnd(stream) }
     return withUnsafeBufferPointer { input in
       [UInt8](unsafeUninitializedCapacity: Int(deflateBound(stream, uLong(count)))) { output, written in
-        (stream.pointee.next_in, stream.pointee.avail_in) = (.init(mutating: input.baseAddress), uInt(count))
-        (stream.pointee.next_out, stream.pointee.avail_out) = (output.baseAddress, uInt(output.count))
+        stream.pointee.next_in = .init(mutating: input.baseAddress)
+        stream.pointee.avail_in = uInt(count)
+        stream.pointee.next_out = output.baseAddress
+        stream.pointee.avail_out = uInt(output.count)
         let status = deflate(stream, Z_FINISH)
         precondition(status == Z_STREAM_END, "zlib cannot compress into a buffer of its own bound: \(status)")
         written = Int(stream.pointee.total_out)

@@ -12,7 +12,8 @@ struct DottedWord {
       let end = text.end(from: offset + 1) {
         Self.isLetter($0, text) || text.has(oneOf: "-_", at: $0) && Self.continues(after: $0, text)
       }
-      (beforeLast, last) = (last, offset..<end)
+      beforeLast = last
+      last = offset..<end
       if offset == start { first = last }
       eachLabel(last)
       offset = end + 1

@@ -53,7 +53,8 @@ struct KnownTexts {
     end: Int, meaning: Meaning
   )] {
     guard let length = lengths[Self.key(text[start], text[start + 1])] else { return [] }
-    var (exact, lowercase) = (PayloadHash.ofEmptyText, PayloadHash.ofEmptyText)
+    var exact = PayloadHash.ofEmptyText
+    var lowercase = PayloadHash.ofEmptyText
     var matches: [(end: Int, meaning: Meaning)] = []
     for offset in start..<min(start + length, text.count) {
       exact = exact.appending(byte: text[offset])

@@ -12,9 +12,11 @@ struct NetworkAddress {
       return nil
     }
     if let end = Self.endOfVersion4(at: start, in: text) {
-      (range, isVersion6) = (start..<end, false)
+      range = start..<end
+      isVersion6 = false
     } else if let end = Self.endOfVersion6(at: start, in: text) {
-      (range, isVersion6) = (start..<end, true)
+      range = start..<end
+      isVersion6 = true
     } else {
       return nil
     }
@@ -46,14 +48,17 @@ struct NetworkAddress {
   }
 
   private static func endOfVersion6(at start: Int, in text: ScannedText) -> Int? {
-    var (offset, groups, isCompressed) = (start, 0, false)
+    var offset = start
+    var groups = 0
+    var isCompressed = false
     var end = start
     while groups < 8 {
       let groupEnd = text.end(from: offset) { text[$0].isHexadecimal }
       guard (1...4).contains(groupEnd - offset), !text[groupEnd].isAlphanumeric,
         endOfVersion4(at: offset, in: text) == nil
       else { break }
-      (groups, end) = (groups + 1, groupEnd)
+      groups = groups + 1
+      end = groupEnd
       guard text.has(oneOf: ":", at: end) else { break }
       let isGap = !isCompressed && text.has("::", at: end)
       isCompressed = isCompressed || isGap

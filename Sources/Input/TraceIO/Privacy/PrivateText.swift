@@ -32,7 +32,9 @@ struct PrivateText {
       isInWord[offset] = skipped == 0 && (bytes[offset].isAlphanumeric || bytes[offset] >= 0x80)
       offset += max(skipped, 1)
     }
-    (self.text, self.kind, self.isInWord) = (text, kind, isInWord)
+    self.text = text
+    self.kind = kind
+    self.isInWord = isInWord
   }
 
   func redacted(with table: inout PseudonymTable) -> [UInt8] { text.applying(edits(with: &table)) }
@@ -95,7 +97,8 @@ struct PrivateText {
   ///
   /// Outside its scope, it is replaced only if it is a whole quotation, is part of a path, or precedes a port or a domain.
   private func applies(_ scope: KnownTexts.Scope, to range: Range<Int>) -> Bool {
-    let (before, after) = (range.lowerBound - 1, range.upperBound)
+    let before = range.lowerBound - 1
+    let after = range.upperBound
     let isPlain = text.bytes[range].allSatisfy { $0.isSmallLetter || $0.isCapital }
     if kind == .report {
       // A name without digits or punctuation may equal a key or a constant of JSON or XML.
@@ -128,7 +131,8 @@ struct PrivateText {
 
   /// The pseudonym prefix if a word looks like a host or a user.
   private func prefix(ofName word: DottedWord) -> PseudonymPrefix? {
-    let (start, end) = (word.range.lowerBound, word.range.upperBound)
+    let start = word.range.lowerBound
+    let end = word.range.upperBound
     if text.has(oneOf: "@", at: end), text[end + 1].isAlphanumeric,
       isDomainName(DottedWord(at: end + 1, in: text))
     {

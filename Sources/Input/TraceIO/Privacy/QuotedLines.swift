@@ -91,10 +91,12 @@ package struct QuotedLines {
 
   /// The program's own text in a collector's JSON, without the blanks around it; otherwise the whole line.
   private static func message(in line: Span<UInt8>) -> Range<Int> {
-    var (start, end) = (0, line.count)
+    var start = 0
+    var end = line.count
     for key in messageKeys where line.byte(0).is("{") && start == 0 {
       guard let offset = Platform.firstOffset(of: key, in: line) else { continue }
-      (start, end) = (offset + key.utf8CodeUnitCount, offset + key.utf8CodeUnitCount)
+      start = offset + key.utf8CodeUnitCount
+      end = offset + key.utf8CodeUnitCount
       while end < line.count, !line[end].is("\"") {
         end = min(end + (line[end].is("\\") ? 2 : 1), line.count)
       }
@@ -115,7 +117,8 @@ package struct QuotedLines {
   }
 
   private func maskedInContext(_ line: [UInt8]) -> [UInt8] {
-    let (before, message) = (context.isEmpty ? name : context, Self.message(in: line.span))
+    let before = context.isEmpty ? name : context
+    let message = Self.message(in: line.span)
     let isValue = !line[message].contains(UInt8(ascii: " ")) || line[message.lowerBound].isOne(of: "\"'\\<")
     guard !before.isEmpty, !context.isEmpty || isValue else { return line }
     let shift = message.lowerBound - before.count

@@ -54,7 +54,8 @@ struct ValuePseudonyms {
   }
 
   private func decompose(_ value: ArraySlice<UInt8>) -> (parts: [[UInt8]], rest: ArraySlice<UInt8>) {
-    var (found, rest): ([[UInt8]], _) = ([], value)
+    var found: [[UInt8]] = []
+    var rest = value
     while case let place = firstPart(after: rest), place > 0, rest.starts(with: parts[place - 1]) {
       found.append(parts[place - 1])
       rest = rest.dropFirst(parts[place - 1].count)

@@ -26,5 +26,8 @@ struct DateInterpretations: Equatable {
   }
 
   /// Whether two possible orders give different days.
-  var differ: Bool { yearFirst ?? 0 != 0 || monthFirst ?? 0 != 0 || dayFirst ?? 0 != 0 }
+  var differ: Bool {
+    yearFirst.isKnownToDiffer(from: 0) || monthFirst.isKnownToDiffer(from: 0)
+      || dayFirst.isKnownToDiffer(from: 0)
+  }
 }

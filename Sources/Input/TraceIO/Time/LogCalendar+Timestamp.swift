@@ -24,7 +24,8 @@ extension LogCalendar {
   ///
   /// A date such as `23/11/2026` decides. Without one, the order that makes the lines span less time is taken.
   package mutating func learnDateOrder(from prefix: [UInt8]) {
-    var (start, plainLines) = (0, 0)
+    var start = 0
+    var plainLines = 0
     var first: Timestamp?
     while start < prefix.count, first != nil || plainLines < Self.plainLineMaximum {
       let end = prefix.span.offset(of: "\n", from: start) ?? prefix.count

@@ -170,7 +170,8 @@ struct TimestampScanner {
 
   private mutating func dateAndTime() -> Timestamp? {
     let hasWeekday = attempt { $0.weekday() } != nil
-    let (isNumeric, isCompact) = (isDigit(at: position), digitCount == 8 || digitCount == 14)
+    let isNumeric = isDigit(at: position)
+    let isCompact = digitCount == 8 || digitCount == 14
     guard let day = isNumeric ? dayFromDigits() : dayFromName() else { return nil }
     let hasSeparator = Self.separators.contains { skip($0) }
     guard hasSeparator || isCompact, let clock = isCompact && digitCount == 6 ? compactClock() : clock()
@@ -277,7 +278,8 @@ struct TimestampScanner {
     }
     if let isAfternoon = attempt({ $0.isAfternoon() }) {
       guard 1...12 ~= clock.hour else { return nil }
-      (clock.hour, clock.hasHalfOfDay) = (clock.hour % 12 + (isAfternoon ? 12 : 0), true)
+      clock.hour = clock.hour % 12 + (isAfternoon ? 12 : 0)
+      clock.hasHalfOfDay = true
     }
     return clock.isValid ? clock : nil
   }
@@ -296,7 +298,8 @@ struct TimestampScanner {
 
   private mutating func isAfternoon() -> Bool? {
     _ = skip(" ") || skip("\u{202f}")
-    let (first, second) = (peek | 0x20, byte(at: position + 1) | 0x20)
+    let first = peek | 0x20
+    let second = byte(at: position + 1) | 0x20
     guard second.is("m"), first.is("a") || first.is("p") else { return nil }
     position += 2
     return isAtEndOfWord ? first.is("p") : nil
@@ -358,7 +361,9 @@ struct TimestampScanner {
 
   /// The number of the name, or of its first three letters, that comes next; case does not matter.
   private mutating func name(among names: [StaticString]) -> Int? {
-    let (start, count, text) = (position, letterCount, text)
+    let start = position
+    let count = letterCount
+    let text = text
     guard count >= 3 else { return nil }
     position += count
     return names.firstIndex { name in

@@ -3,7 +3,8 @@ enum TimestampSearch {
   static func first(in line: Span<UInt8>, limit: Int) -> Timestamp? {
     var position = 0
     while position < min(limit, line.count) {
-      let (start, byte) = (position, line[position])
+      let start = position
+      let byte = line[position]
       if byte.isDigit {
         position = line.skipping(from: start, while: \.isDigit)
         if mayBeginTime(digitCount: position - start), let time = fromDigit(line, at: start) { return time }
@@ -33,7 +34,8 @@ enum TimestampSearch {
 
   private static func fromDigit(_ line: Span<UInt8>, at start: Int) -> Timestamp? {
     guard let time = Timestamp.read(line, at: start), isWhole(time, in: line) else { return nil }
-    let (before, after) = (line.byte(start - 1), line.byte(time.end))
+    let before = line.byte(start - 1)
+    let after = line.byte(time.end)
     let beginsWord = !before.isLetter || endsColour(line, at: start)
     let endsWord = !after.isLetter && !after.isDigit
     switch time.spelling {

@@ -95,7 +95,9 @@ package struct EntryLayout {
     let term = best.first { !$0.mayBeIndex } ?? best.first
     termColumn = term?.number
     indexColumn =
-      columns.first { $0.mayBeIndex && $0.number != termColumn && ($0.number >= 0 || termColumn ?? 0 < 0) }?
+      columns.first {
+        $0.mayBeIndex && $0.number != termColumn && ($0.number >= 0 || termColumn.isKnownBelow(0))
+      }?
       .number
   }
 

@@ -43,7 +43,8 @@ public struct Hunt: Sendable {
   ///
   /// - Parameter progress: called after every batch with the number of walks so far; returns whether to go on.
   public func run(progress: (Int) -> Bool = { _ in true }) -> Result {
-    var (walks, steps) = (0, 0)
+    var walks = 0
+    var steps = 0
     var atlas = HuntAtlas()
     while walks < walkMaximum {
       let batch = min(max(walks, 16), Self.batchMaximum, walkMaximum - walks)

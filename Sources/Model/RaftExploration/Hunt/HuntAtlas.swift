@@ -42,7 +42,8 @@ struct HuntAtlas: Sendable {
   static func situation(before: ClusterState, _ action: Action, after: ClusterState) -> UInt64 {
     var key = SituationKey()
     guard let i = action.server else { return 0 }
-    let (old, new) = (before[i], after[i])
+    let old = before[i]
+    let new = after[i]
     key.add(action.kindNumber, below: 64)
     if case .receive(let packet, let again) = action {
       let index = packet.prevLog.index

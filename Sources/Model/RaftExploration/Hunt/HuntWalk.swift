@@ -42,7 +42,8 @@ struct HuntWalk {
     cutOff = Array(repeating: ServerSet(), count: ServerSet.capacity)
     self.atlas = atlas
     guard continues, let place = atlas.place(&random) else { return }
-    (state, actions) = (place.state, place.actions)
+    state = place.state
+    actions = place.actions
     guard random.chance(0.5) else { return }
     for k in 0..<state.network.count where random.chance(0.5) {
       stragglers.append((state.network[k], 4 + random.below(28)))

@@ -11,7 +11,8 @@ package enum ChunkReduction {
     finish: (inout Reduction<Problem>) -> Void = { OneByOne.reduce(&$0) },
     isBetter: ([Problem.Element], [Problem.Element]) -> Bool = { $0.count < $1.count }
   ) {
-    let (start, version) = (reduction.current, reduction.version)
+    let start = reduction.current
+    let version = reduction.version
     DeltaDebugging.reduce(&reduction)
     finish(&reduction)
     guard reduction.version != version, !reduction.isStopped else { return }

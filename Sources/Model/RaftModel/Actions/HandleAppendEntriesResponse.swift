@@ -7,7 +7,8 @@ extension RaftRules {
   public func handleAppendEntriesResponse(_ response: Packet, in state: inout ClusterState)
     throws(DisabledAction)
   {
-    let (i, j) = (response.destination, response.source)
+    let i = response.destination
+    let j = response.source
     guard concernsLeadership(response, in: state) else { return }
 
     if response.success {

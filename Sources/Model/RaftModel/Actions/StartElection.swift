@@ -11,7 +11,8 @@ extension RaftRules {
     state[i].votedFor = i
     state[i].votesGranted = ServerSet([i])
 
-    let (term, lastLog) = (state[i].currentTerm, state[i].lastLog)
+    let term = state[i].currentTerm
+    let lastLog = state[i].lastLog
     for j in membershipInUse(by: i, in: state).allVoters.removing(i) {
       state.network.send(
         .requestVoteRequest(from: i, to: j, term: term, lastLog: lastLog, isTransfer: isTransfer))

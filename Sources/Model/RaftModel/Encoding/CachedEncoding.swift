@@ -35,7 +35,8 @@ struct CachedEncoding: BitwiseCopyable {
   @inline(__always)
   mutating func store(_ encoding: UnsafeBufferPointer<UInt8>) {
     guard encoding.count <= Self.capacity else { return clear() }
-    (block, count) = (.zero, encoding.count)
+    block = .zero
+    count = encoding.count
     withUnsafeMutableBytes(of: &block) { $0.copyMemory(from: UnsafeRawBufferPointer(encoding)) }
   }
 }

@@ -149,7 +149,8 @@ extension PendingRead {
       self = .none
       return
     }
-    let (round, acknowledgedBy) = (bytes.byte(), ServerSet(bits: bytes.byte()))
+    let round = bytes.byte()
+    let acknowledgedBy = ServerSet(bits: bytes.byte())
     self.init(readIndex: LogIndex(bytes.number()), round: round, requirement: LogIndex(bytes.number()))
     self.acknowledgedBy = acknowledgedBy
   }

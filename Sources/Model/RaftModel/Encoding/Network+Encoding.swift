@@ -74,7 +74,8 @@ extension Packet {
   fileprivate init(_ bytes: inout StateReader) {
     let kindAndFlag = bytes.byte()
     let ends = bytes.byte()
-    let (i, j) = (ServerID(UInt32(ends >> 4)), ServerID(UInt32(ends & 15)))
+    let i = ServerID(UInt32(ends >> 4))
+    let j = ServerID(UInt32(ends & 15))
     let flag = kindAndFlag & Self.flagBit != 0
     let term = Term(bytes.number())
     switch Kind(rawValue: kindAndFlag & ~Self.flagBit)! {
@@ -85,7 +86,9 @@ extension Packet {
     case .preVoteResponse: self = .preVoteResponse(from: i, to: j, term: term, voteGranted: flag)
     case .timeoutNow: self = .timeoutNow(from: i, to: j, term: term)
     case .appendEntriesRequest:
-      let (prevLog, leaderCommit, round) = (LogPosition(&bytes), LogIndex(bytes.number()), bytes.byte())
+      let prevLog = LogPosition(&bytes)
+      let leaderCommit = LogIndex(bytes.number())
+      let round = bytes.byte()
       var entries = EntryList()
       for _ in 0..<bytes.byte() { entries.append(ServerLog.Entry(&bytes)) }
       self = .appendEntriesRequest(
@@ -95,7 +98,8 @@ extension Packet {
       self = .appendEntriesResponse(
         from: i, to: j, term: term, success: flag, matchIndex: LogIndex(bytes.number()), round: bytes.byte())
     case .installSnapshotRequest:
-      let (position, content) = (LogPosition(&bytes), bytes.word())
+      let position = LogPosition(&bytes)
+      let content = bytes.word()
       self = .installSnapshotRequest(
         from: i, to: j, term: term,
         snapshot: ServerLog.SnapshotState(

@@ -26,7 +26,8 @@ struct Renaming: BitwiseCopyable {
   }
 
   mutating func swapPlaces(_ a: Int, _ b: Int) {
-    let (first, second) = (server(at: a), server(at: b))
+    let first = server(at: a)
+    let second = server(at: b)
     put(first, at: b)
     put(second, at: a)
   }

@@ -8,7 +8,8 @@ extension ServerLog {
   static func encode(
     of server: UnsafePointer<ServerState>, into bytes: inout StateWriter, _ renaming: Renaming
   ) {
-    let (snapshot, count) = (server.pointee.log.snapshot, server.pointee.log.count)
+    let snapshot = server.pointee.log.snapshot
+    let count = server.pointee.log.count
     if snapshot.position != .zero {
       bytes.append(number: snapshot.position.term.rawValue)
       bytes.append(number: snapshot.position.index.rawValue)

@@ -128,7 +128,10 @@ public struct StateReader {
 
   @inline(__always)
   public mutating func word() -> UInt32 {
-    let (a, b, c, d) = (UInt32(byte()), UInt32(byte()), UInt32(byte()), UInt32(byte()))
+    let a = UInt32(byte())
+    let b = UInt32(byte())
+    let c = UInt32(byte())
+    let d = UInt32(byte())
     return a | b << 8 | c << 16 | d << 24
   }
 }

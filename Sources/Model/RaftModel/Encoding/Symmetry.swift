@@ -121,7 +121,8 @@ struct ServerSignatures: BitwiseCopyable {
     let content = StateBytes.mix(
       packet.term.rawValue << 24 ^ packet.prevLog.index.rawValue << 12 ^ UInt64(packet.entries.count) << 8
         ^ UInt64(packet.kind.rawValue) << 1 ^ (packet.flag ? 1 : 0))
-    let (source, destination) = (Int(packet.source.rawValue), Int(packet.destination.rawValue))
+    let source = Int(packet.source.rawValue)
+    let destination = Int(packet.destination.rawValue)
     values[source] &+= StateBytes.mix(content ^ alone[destination] ^ 0x44)
     values[destination] &+= StateBytes.mix(content ^ alone[source] ^ 0x55)
   }

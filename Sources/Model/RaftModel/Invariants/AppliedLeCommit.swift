@@ -11,7 +11,8 @@ public enum AppliedLeCommit: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server else { return .notConcerned }
-    let (applied, commit) = (after[i].lastApplied, after[i].commitIndex)
+    let applied = after[i].lastApplied
+    let commit = after[i].commitIndex
     return Judgement(
       applied <= commit,
       otherwise: "\(i.modelName) has applied up to index \(applied) but committed only up to \(commit)")

@@ -11,7 +11,8 @@ public enum CommitLeLast: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server else { return .notConcerned }
-    let (commit, end) = (after[i].commitIndex, after[i].log.lastIndex)
+    let commit = after[i].commitIndex
+    let end = after[i].log.lastIndex
     return Judgement(
       commit <= end,
       otherwise: "\(i.modelName) has committed up to index \(commit), but its log ends at \(end)")

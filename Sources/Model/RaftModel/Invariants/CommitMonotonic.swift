@@ -12,7 +12,8 @@ public enum CommitMonotonic: Invariant {
   ) -> Judgement {
     guard let i = action.server, before[i].commitIndex != after[i].commitIndex else { return .notConcerned }
     if case .restart = action { return .notConcerned }
-    let (old, new) = (before[i].commitIndex, after[i].commitIndex)
+    let old = before[i].commitIndex
+    let new = after[i].commitIndex
     return Judgement(
       new > old, otherwise: "the commit index of \(i.modelName) decreases from \(old) to \(new)")
   }

@@ -14,7 +14,8 @@ public enum CommitQuorum: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server, after[i].commitsAsLeader(since: before[i]) else { return .notConcerned }
-    let (index, membership) = (after[i].commitIndex, after[i].membership)
+    let index = after[i].commitIndex
+    let membership = after[i].membership
     let acknowledgers = Tally.acknowledgers(of: index, to: i, before: before, action, after: after)
     guard membership.hasQuorum(acknowledgers) else {
       return .violated(

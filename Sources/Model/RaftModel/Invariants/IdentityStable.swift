@@ -12,7 +12,8 @@ public enum IdentityStable: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server, case .restart = action else { return .notConcerned }
-    let (old, new) = (before[i].currentTerm, after[i].currentTerm)
+    let old = before[i].currentTerm
+    let new = after[i].currentTerm
     guard new >= old, new > old || before[i].votedFor == nil || after[i].votedFor != nil else {
       return .violated("\(i.modelName) was in term \(old) and restarts in term \(new) without its vote")
     }

@@ -22,9 +22,8 @@ public enum LearnerPassive: Invariant {
       counted = Tally.acknowledgers(of: index, to: i, before: before, action, after: after)
       membership = after[i].membership
     } else if after[i].isElected(since: before[i]) {
-      (counted, membership) = (
-        Tally.votes(for: i, before: before, action, after: after), before[i].membership
-      )
+      counted = Tally.votes(for: i, before: before, action, after: after)
+      membership = before[i].membership
     } else {
       return campaigns(i, before, after)
     }

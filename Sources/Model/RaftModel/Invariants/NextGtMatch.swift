@@ -16,7 +16,8 @@ public enum NextGtMatch: Invariant {
     guard let i = action.server, after[i].role == .leader else { return .notConcerned }
     let end = after[i].log.lastIndex.next
     for j in after.allServers where j != i {
-      let (match, next) = (after[i].matchIndex[j], after[i].nextIndex[j])
+      let match = after[i].matchIndex[j]
+      let next = after[i].nextIndex[j]
       if next <= match || next > end {
         return .violated("\(i.modelName) has nextIndex \(next) and matchIndex \(match) for \(j.modelName)")
       }

@@ -13,7 +13,8 @@ public enum OneConfigInFlight: Invariant {
     guard let i = action.server, after[i].configurationAppended(since: before[i]) != nil else {
       return .notConcerned
     }
-    let (latest, commit) = (before[i].log.membershipIndex, before[i].commitIndex)
+    let latest = before[i].log.membershipIndex
+    let commit = before[i].commitIndex
     return Judgement(
       latest <= commit,
       otherwise: """

@@ -13,7 +13,8 @@ public enum QuorumCommits: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server, after[i].role == .leader else { return .notConcerned }
-    let (membership, term) = (after[i].membership, after[i].currentTerm)
+    let membership = after[i].membership
+    let term = after[i].currentTerm
     var index = after[i].log.lastIndex
     while index > after[i].commitIndex, after[i].log.term(at: index) == term {
       var holders = ServerSet([i])

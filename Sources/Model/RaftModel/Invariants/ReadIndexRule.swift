@@ -28,7 +28,8 @@ public enum ReadIndexRule: Invariant {
       return .held
     }
     guard context.aspects.contains(.read), after[i].stillLeads(since: before[i]) else { return .notConcerned }
-    let (old, new) = (before[i].read, after[i].read)
+    let old = before[i].read
+    let new = after[i].read
     let isSame =
       old.isPending && new.isPending && old.round == new.round && old.readIndex == new.readIndex
       && old.requirement == new.requirement && before[i].heartbeatRound == after[i].heartbeatRound

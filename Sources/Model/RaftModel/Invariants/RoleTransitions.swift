@@ -16,7 +16,8 @@ public enum RoleTransitions: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server else { return .notConcerned }
-    let (old, new) = (before[i].role, after[i].role)
+    let old = before[i].role
+    let new = after[i].role
     guard old != new || (new == .leader && before[i].currentTerm != after[i].currentTerm)
     else { return .notConcerned }
     return Judgement(

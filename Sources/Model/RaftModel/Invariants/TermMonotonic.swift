@@ -11,7 +11,8 @@ public enum TermMonotonic: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server else { return .notConcerned }
-    let (old, new) = (before[i].currentTerm, after[i].currentTerm)
+    let old = before[i].currentTerm
+    let new = after[i].currentTerm
     guard new != old else { return .notConcerned }
     return Judgement(new > old, otherwise: "the term of \(i.modelName) decreases from \(old) to \(new)")
   }

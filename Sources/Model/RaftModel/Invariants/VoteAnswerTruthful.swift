@@ -12,7 +12,8 @@ public enum VoteAnswerTruthful: Invariant {
     before: ClusterState, _ action: Action, after: ClusterState, _ context: StepContext
   ) -> Judgement {
     guard let i = action.server else { return .notConcerned }
-    let (vote, term) = (after[i].votedFor, after[i].currentTerm)
+    let vote = after[i].votedFor
+    let term = after[i].currentTerm
     let lie = context.firstSent(in: after) {
       $0.kind == .requestVoteResponse && $0.voteGranted && ($0.destination != vote || $0.term != term)
     }

@@ -19,7 +19,8 @@ public enum VoteUpToDate: Invariant {
       after[i].votedFor == request.source,
       before[i].votedFor != request.source || before[i].currentTerm != after[i].currentTerm
     else { return .notConcerned }
-    let (candidate, voter) = (request.lastLog, before[i].lastLog)
+    let candidate = request.lastLog
+    let voter = before[i].lastLog
     return Judgement(
       candidate >= voter,
       otherwise: """

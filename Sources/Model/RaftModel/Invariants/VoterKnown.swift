@@ -17,9 +17,8 @@ public enum VoterKnown: Invariant {
     let counted: ServerSet
     let membership: Membership
     if after[i].isElected(since: before[i]) {
-      (counted, membership) = (
-        Tally.votes(for: i, before: before, action, after: after), before[i].membership
-      )
+      counted = Tally.votes(for: i, before: before, action, after: after)
+      membership = before[i].membership
     } else if after[i].commitsAsLeader(since: before[i]) {
       let index = after[i].commitIndex
       counted = Tally.acknowledgers(of: index, to: i, before: before, action, after: after)

@@ -87,7 +87,8 @@ public struct ClusterState: @unchecked Sendable {
       storage = Storage(copying: other.storage)
       return
     }
-    let (source, target) = (other.storage.contents, storage.contents)
+    let source = other.storage.contents
+    let target = storage.contents
     var hadSameServers = true
     for i in 0..<serverCount
     where !target.pointee.serverEncodings[i].matches(source.pointee.serverEncodings[i]) {
@@ -110,7 +111,8 @@ public struct ClusterState: @unchecked Sendable {
     history: (inout HistoryVariables, inout StateReader, UnsafeBufferPointer<ServerState>) -> Void
   ) {
     becomeUnique()
-    let (contents, servers) = (storage.contents, UnsafeBufferPointer(start: servers, count: serverCount))
+    let contents = storage.contents
+    let servers = UnsafeBufferPointer(start: servers, count: serverCount)
     for i in 0..<serverCount {
       let encoding = bytes.decoding { server(&contents.pointee.servers[i], &$0) }
       contents.pointee.serverEncodings[i].store(encoding)
@@ -129,7 +131,8 @@ public struct ClusterState: @unchecked Sendable {
     if cachedEncoding(of: i).isEmpty, !before.cachedEncoding(of: i).isEmpty, hasSameBytes(i, as: before) {
       contents.pointee.serverEncodings[Int(i.rawValue)] = before.cachedEncoding(of: i)
     }
-    let (old, new) = (before.address(of: i), address(of: i))
+    let old = before.address(of: i)
+    let new = address(of: i)
     if contents.pointee.history.record(i, before: old, after: new) {
       contents.pointee.historyEncoding.clear()
     }

@@ -46,7 +46,11 @@ public struct HistoryVariables: Sendable, BitwiseCopyable {
 
   /// Forgets everything.
   mutating func removeAll() {
-    (leaderCount, committedCount, committedBase, restartCount, readCount) = (0, 0, .zero, 0, 0)
+    leaderCount = 0
+    committedCount = 0
+    committedBase = .zero
+    restartCount = 0
+    readCount = 0
     votes = InlineArray(repeating: Vote(term: 0, candidate: 0))
   }
 

@@ -75,7 +75,9 @@ public struct ServerLog: Sendable, BitwiseCopyable {
   @inline(__always)
   mutating func reset(to snapshot: SnapshotState) {
     for i in 0..<count { storage[i] = Entry.none }
-    (self.snapshot, count, membershipMark) = (snapshot, 0, 0)
+    self.snapshot = snapshot
+    count = 0
+    membershipMark = 0
   }
 
   /// Removes the entry at an index and all that follow it.

@@ -25,7 +25,7 @@ package enum LeadersEntries {
   /// A leader removes nothing, and adds only entries of its term.
   package static func judge(leadersLog log: KnownLog, after earlier: KnownLog, in term: Term) -> Support {
     let losesEntry = earlier.firstEntry(missingFrom: log) != nil
-    let isShorter = log.end ?? earlier.reach < earlier.reach
+    let isShorter = log.end.isKnownBelow(earlier.reach)
     if losesEntry || isShorter { return removalByLeader }
     guard let end = earlier.end else { return .unsupported }
     if let foreign = log.firstEntry(from: end.next, where: { $0.term != term }) {

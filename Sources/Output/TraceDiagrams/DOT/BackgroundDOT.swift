@@ -16,7 +16,8 @@ struct BackgroundDOT {
   private var nodes: [String] = []
 
   init(_ drawing: Drawing) {
-    (width, height) = (drawing.width.rounded(.up), drawing.height.rounded(.up))
+    width = drawing.width.rounded(.up)
+    height = drawing.height.rounded(.up)
     add(.rectangle((0, 0), width: width, height: height, fill: Palette.background, stroke: nil, title: nil))
     for shape in drawing.canvas.shapes { add(shape) }
   }
@@ -74,7 +75,8 @@ struct BackgroundDOT {
   }
 
   private mutating func join(_ curve: [Canvas.Point], _ colour: String) {
-    let (head, name) = (Canvas.head(of: curve), "p\(nodes.count)")
+    let head = Canvas.head(of: curve)
+    let name = "p\(nodes.count)"
     let base = ((head[0].x + head[2].x) / 2, (head[0].y + head[2].y) / 2)
     let route = (curve.dropLast() + [base]).map { point($0, separator: ",") }.joined(separator: " ")
     for (suffix, end) in [("a", curve[0]), ("b", curve[3])] {
@@ -109,7 +111,8 @@ struct BackgroundDOT {
     -> [(from: Canvas.Point, to: Canvas.Point)]
   {
     let lengths = pattern?.split(separator: " ").compactMap { Double($0) } ?? []
-    let (dx, dy) = (to.x - from.x, to.y - from.y)
+    let dx = to.x - from.x
+    let dy = to.y - from.y
     let length = (dx * dx + dy * dy).squareRoot()
     guard lengths.count == 2, length > 0 else { return [(from, to)] }
     func at(_ distance: Double) -> Canvas.Point {

@@ -62,7 +62,7 @@ struct FoldedGraphDOT {
     var beat = Beat(ofState: 0, caption: "")
     for (server, row) in zip(servers, Self.rows(node)) {
       beat.values[server] = ServerValues(row.server, columns: columns)
-      if row.before ?? row.server != row.server { beat.companions.append((0, beat.position, server)) }
+      if row.before.isKnownToDiffer(from: row.server) { beat.companions.append((0, beat.position, server)) }
     }
     let sentences = Sentences(symbols: symbols)
     let scene = Scene(all: [beat], servers: servers, isWhole: true)

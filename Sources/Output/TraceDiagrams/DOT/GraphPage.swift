@@ -33,7 +33,8 @@ struct GraphPage {
 
   /// The whole text; a graph has only one label, so the legend is that of a cluster without a border.
   func text(name: String, spacing: (nodes: Int, ranks: Int), statements: [String]) -> String {
-    var (top, bottom) = (DOTAttributes(), DOTAttributes())
+    var top = DOTAttributes()
+    var bottom = DOTAttributes()
     var heading = heading
     heading.add(space: 4)
     top.setHTML("label", heading.markup())

@@ -23,7 +23,8 @@ struct LoopRounds {
   /// Nil if the test failed without a step that is known to be missing.
   init?(_ loop: LoopRecorder, _ words: StatisticsSentences) {
     guard let failure = loop.failure else { return nil }
-    (self.loop, says) = (loop, LoopWords(failure: failure, words: words))
+    self.loop = loop
+    says = LoopWords(failure: failure, words: words)
     rounds = Self.rounds(of: loop, failure)
     if let opening = loop.opening,
       !rounds.contains(where: { $0.lines.contains { $0.position == opening.position } }),
@@ -126,7 +127,8 @@ struct LoopRounds {
     let title =
       rounds.isEmpty ? "What happens" : (rounds.count == 1 ? "One round" : "Two rounds") + ", framed above"
     page.add(TextBlock(title, .strong, width: Page.textWidth, maximum: 1))
-    let (top, peers) = (page.y + 6, peers)
+    let top = page.y + 6
+    let peers = peers
     var arrows = Canvas()
     var y = top + 26
     for row in rows { y = draw(row, y: y, namesPeer: peers.count > 1, into: &arrows) }
@@ -169,7 +171,8 @@ struct LoopRounds {
   }
 
   private func drawConditions(top: Double, into canvas: inout Canvas) -> Double {
-    let (x, room) = (Self.boxLeft + 12, Page.right - Self.boxLeft - 24)
+    let x = Self.boxLeft + 12
+    let room = Page.right - Self.boxLeft - 24
     let (step, conditions) = says.progress
     let heading = TextBlock(step.asSentenceStart, .strong.coloured(Palette.wrong), width: room, maximum: 3)
     heading.draw(x: x, top: top + 10, into: &canvas)

@@ -19,7 +19,10 @@ struct LoopTimeline {
     let steps = loop.failure == nil ? loop.story.steps(atMost: Beat.maximum) : []
     let scene = GroupLanes(group, words: words, marked: loop.cited + steps.compactMap(\.line))
     guard !scene.servers.isEmpty else { return nil }
-    (self.loop, self.words, clock, rounds) = (loop, words, scene.clock, LoopRounds(loop, words))
+    self.loop = loop
+    self.words = words
+    clock = scene.clock
+    rounds = LoopRounds(loop, words)
     let lanes = scene.servers.map { $0.roles(isTest: true) }
     let first = loop.failure?.lines.min().flatMap { scene.clock.at($0, of: loop.failure?.server) }
     let end =
@@ -156,7 +159,8 @@ struct LoopTimeline {
       let xs = failure.lines.compactMap { clock.at($0, of: failure.server) }.map {
         chart.axis.x(WallTime(position: $0))
       }
-      let (left, right) = (xs.min() ?? 0, xs.max() ?? 0)
+      let left = xs.min() ?? 0
+      let right = xs.max() ?? 0
       if !xs.isEmpty {
         canvas.frame(
           x: left, y: y - 11, width: max(right - left, 2), height: 22, stroke: Palette.wrong, thickness: 2)
@@ -165,9 +169,8 @@ struct LoopTimeline {
     let framed = marks.filter { mark in
       rounds?.rounds.contains { $0.position == mark.attempt.position } == true
     }
-    let (xs, ys) = (
-      framed.map(\.x), framed.compactMap { chart.middle(of: words.name($0.attempt.server), top: top) }
-    )
+    let xs = framed.map(\.x)
+    let ys = framed.compactMap { chart.middle(of: words.name($0.attempt.server), top: top) }
     guard let left = xs.min(), let right = xs.max(), let upper = ys.min(), let lower = ys.max() else {
       return
     }
@@ -187,7 +190,8 @@ struct LoopTimeline {
     guard let first = points.first, let last = points.last, points.count > 2,
       let highest = points.map(\.value).max(), highest > 0
     else { return }
-    let (top, bottom) = (page.y + 18, page.y + 18 + Self.plotHeight)
+    let top = page.y + 18
+    let bottom = page.y + 18 + Self.plotHeight
     func y(_ value: Double) -> Double { bottom - Self.plotHeight * value / highest }
     page.canvas.label("prevLog-", x: Page.left, y: (top + bottom) / 2 - 7, .remark)
     page.canvas.label("Index", x: Page.left, y: (top + bottom) / 2 + 7, .remark)
@@ -203,7 +207,8 @@ struct LoopTimeline {
   }
 
   private func drawAxis(on page: inout Page) {
-    let (axis, end) = (chart.axis, loop.story.failures.isEmpty ? "the trace ends" : "the test fails")
+    let axis = chart.axis
+    let end = loop.story.failures.isEmpty ? "the trace ends" : "the test fails"
     var labels = [
       (
         end, Page.right,

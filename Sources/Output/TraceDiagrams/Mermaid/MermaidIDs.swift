@@ -9,7 +9,8 @@ enum MermaidIDs {
 
   /// A distinct ID for each name: the name itself, or else the name with underscores, or else a number.
   static func of(_ names: [String]) -> [String] {
-    var (unused, taken) = (Set(names.filter(isSafe)), Set(names))
+    var unused = Set(names.filter(isSafe))
+    var taken = Set(names)
     return names.enumerated().map { i, name in
       if unused.remove(name) != nil { return name }
       let id = name.split { !isWordCharacter($0) }.joined(separator: "_")

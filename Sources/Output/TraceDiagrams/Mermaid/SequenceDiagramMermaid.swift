@@ -90,7 +90,8 @@ private struct SequenceDiagramMermaid {
   ///
   /// A note has its time, and its date if that is new.
   private func blocks(_ indices: [Int]) -> [String] {
-    var (previous, shownDate): (WallTime?, String?) = (nil, nil)
+    var previous: WallTime? = nil
+    var shownDate: String? = nil
     let hasGaps = indices.count < diagram.elements.count
     return indices.enumerated().map { offset, i in
       let element = diagram.elements[i]

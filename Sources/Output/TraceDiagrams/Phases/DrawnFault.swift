@@ -24,7 +24,7 @@ struct DrawnFault {
   /// Whether a later fault of the machine is the same one; each peer, and the server itself, notices a failed link in its own way.
   fileprivate func continues(with later: DrawnFault, gap: Duration) -> Bool {
     guard tone == later.tone else { return false }
-    let areLinks = [self, later].allSatisfy { $0.word != Self.down && $0.cause?.effect ?? .silent == .silent }
+    let areLinks = [self, later].allSatisfy { $0.word != Self.down && ($0.cause?.effect).mayEqual(.silent) }
     if areLinks, tone == .out {
       return during.overlaps(later.during, slack: max(gap, Thresholds.staleReport))
     }
@@ -73,7 +73,9 @@ struct DrawnFaults {
   private let end: WallTime
 
   init(_ course: ClusterCourse, _ words: StatisticsSentences) {
-    (self.course, self.words, end) = (course, words, course.phases[course.phases.count - 1].during.end)
+    self.course = course
+    self.words = words
+    end = course.phases[course.phases.count - 1].during.end
     let recurring = (course.open.incidents + course.open.pastIncidents).filter { $0.recurrence != nil }
     let episodes = recurring.flatMap(episodes)
     let others = course.faults.filter { $0.incident?.recurrence == nil }.flatMap(drawn).filter { fault in
@@ -93,7 +95,8 @@ struct DrawnFaults {
 
   /// A fault begins after a downtime that it begins with, and one of the whole cluster is not also one of each server.
   private mutating func removeRepetitions() {
-    let (downtimes, shared) = (all.filter { $0.word == DrawnFault.down }, all.filter { $0.server == nil })
+    let downtimes = all.filter { $0.word == DrawnFault.down }
+    let shared = all.filter { $0.server == nil }
     all = all.compactMap { fault in
       guard fault.server != nil, fault.word != DrawnFault.down else { return fault }
       guard !shared.contains(where: { $0.cause == fault.cause && $0.during.overlaps(fault.during) }) else {
@@ -117,7 +120,8 @@ struct DrawnFaults {
 
   /// Gaps in the evidence do not split a fault.
   private static func joined(_ faults: [DrawnFault], gap: Duration) -> [DrawnFault] {
-    var (joined, latest): ([DrawnFault], [String?: Int]) = ([], [:])
+    var joined: [DrawnFault] = []
+    var latest: [String?: Int] = [:]
     for fault in faults.sorted(by: { $0.during.begin < $1.during.begin }) {
       if let i = latest[fault.server], joined[i].continues(with: fault, gap: gap) {
         if joined[i].cause != fault.cause, fault.isOpen || fault.cause?.name == "NetworkPartition" {
@@ -127,7 +131,10 @@ struct DrawnFaults {
         }
         joined[i].during = joined[i].during.union(fault.during)
         joined[i].line = joined[i].line ?? fault.line
-        if fault.isOpen { (joined[i].isOpen, joined[i].incident) = (true, fault.incident) }
+        if fault.isOpen {
+          joined[i].isOpen = true
+          joined[i].incident = fault.incident
+        }
       } else {
         latest[fault.server] = joined.count
         joined.append(fault)
@@ -160,17 +167,22 @@ struct DrawnFaults {
     // Data at risk is no condition of a server, and would be taken for the reason of its next downtime.
     case .incident(let incident) where incident.impact == .dataAtRisk: return []
     case .incident(let incident):
-      (base.isCauseGuess, base.line) = (incident.isGuess, IncidentSentences(incident, words).line)
+      base.isCauseGuess = incident.isGuess
+      base.line = IncidentSentences(incident, words).line
       base.word = incident.word
       if incident.isPlanned { base.tone = .absent }
       for server in fault.servers {
         claims[server] = incident.effects.first { $0.says.subjects == [server] && $0.condition(words) != nil }
       }
-    case .warning(let warning): (base.word, base.line) = (DrawnFault.vague, warning.facts[0].mainLine)
+    case .warning(let warning):
+      base.word = DrawnFault.vague
+      base.line = warning.facts[0].mainLine
     case .withoutLeader(let own), .downInOtherGroups(let own):
       for claim in own { claims[claim.subject] = claim }
     case .otherCluster(let claim): claims[claim.subject] = claim
-    case .errors(let errors): (base.word, base.line) = ("logging errors", errors.first?.lines.first)
+    case .errors(let errors):
+      base.word = "logging errors"
+      base.line = errors.first?.lines.first
     case .groupsWithoutLeader, .frequentElections, .noSuccessor, .violation: return []
     }
     let parties: [Party?] = fault.servers.isEmpty ? [nil] : fault.servers
@@ -184,7 +196,8 @@ struct DrawnFaults {
 
   private func describe(_ fault: inout DrawnFault, by claim: Claim, _ ledger: Ledger) {
     let explanation = ledger.cause(of: claim)
-    (fault.word, fault.cause) = (claim.condition(words) ?? fault.word, explanation?.says.cause ?? fault.cause)
+    fault.word = claim.condition(words) ?? fault.word
+    fault.cause = explanation?.says.cause ?? fault.cause
     // If the cause is at the server, it does not matter who noticed.
     if claim.kind == .unreachable, fault.cause?.effect.isAboutLink == false { fault.word = "unreachable" }
     fault.isGuess = claim.isGuess
@@ -247,9 +260,9 @@ struct DrawnFaults {
     guard slow.isEmpty else {
       return slow.flatMap { problem in
         (problem.delays.isEmpty ? [problem.interval] : problem.delays).map { during in
-          (base.server, base.during, base.cause) = (
-            words.name(problem.culprit ?? problem.reporter), during, problem.cause
-          )
+          base.server = words.name(problem.culprit ?? problem.reporter)
+          base.during = during
+          base.cause = problem.cause
           base.line = problem.lines.first {
             $0.time.map { during.overlaps(Interval(at: $0), slack: Thresholds.retry) }
               == true

@@ -17,7 +17,8 @@ struct EpisodePanels {
 
   /// Nil unless the fault that the report leads with has recurred, and no other is open.
   init?(_ lanes: PhaseLanes, focus: Focus) {
-    (self.lanes, clock) = (lanes, ClockWords(lanes.words.sentences.symbols))
+    self.lanes = lanes
+    clock = ClockWords(lanes.words.sentences.symbols)
     guard let lead = focus.incidents.first,
       !lanes.faults.contains(where: { $0.isOpen && $0.incident != lead })
     else { return nil }
@@ -100,10 +101,10 @@ struct EpisodePanels {
   }
 
   private func note(_ panel: Int) -> Page.Note {
-    let (episode, words) = (shown[panel], lanes.words)
-    let (during, names) = (
-      span(of: episode), episode.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore)
-    )
+    let episode = shown[panel]
+    let words = lanes.words
+    let during = span(of: episode)
+    let names = episode.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore)
     let length =
       during.length < Duration.seconds(1)
       ? ""
@@ -124,7 +125,8 @@ struct EpisodePanels {
 
   /// The count is the title, and the report's sentence about the worst episode follows.
   private func heading(replacing reported: PictureHeading) -> PictureHeading {
-    let (first, begins) = (episodes[0][0], episodes.map { span(of: $0).begin })
+    let first = episodes[0][0]
+    let begins = episodes.map { span(of: $0).begin }
     let reason =
       first.cause.map { IncidentSentences.reason($0, isGuess: first.isCauseGuess, lanes.words) } ?? first.word
     let isDaily = zip(begins, begins.dropFirst()).allSatisfy {

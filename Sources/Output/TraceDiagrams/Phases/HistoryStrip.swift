@@ -7,7 +7,8 @@ struct HistoryStrip {
   let axis: TimelineAxis
 
   init(_ lanes: PhaseLanes, left: Double) {
-    (self.lanes, axis) = (lanes, TimelineAxis(lanes.whole, left: left, right: Page.right))
+    self.lanes = lanes
+    axis = TimelineAxis(lanes.whole, left: left, right: Page.right)
   }
 
   /// - Parameters:
@@ -31,7 +32,8 @@ struct HistoryStrip {
       page.canvas.rectangle(x: left, y: y, width: width, height: 14, fill: colour)
     }
     for window in shown {
-      let (left, right) = (min(axis.x(window.begin), axis.right - 3) - 2, axis.x(window.end) + 2)
+      let left = min(axis.x(window.begin), axis.right - 3) - 2
+      let right = axis.x(window.end) + 2
       page.canvas.frame(
         x: left, y: y - 3, width: max(right - left, 7), height: 20, stroke: Palette.text, thickness: 1.2)
     }

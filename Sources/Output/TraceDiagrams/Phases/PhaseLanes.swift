@@ -20,7 +20,9 @@ struct PhaseLanes {
     else { return nil }
     // A fault that begins with the last line still needs a bar.
     let end = max(last.during.end, last.during.begin + .nanoseconds(1))
-    (self.course, self.words, whole) = (course, words, Interval(first.during.begin, end))
+    self.course = course
+    self.words = words
+    whole = Interval(first.during.begin, end)
     cluster = Lane(phasesOf: course)
     faults = DrawnFaults(course, words).all.map { fault in
       var fault = fault
@@ -135,7 +137,8 @@ struct PhaseLanes {
   /// A line of a follower shows that a server leads, but not when it was elected.
   func sentence(election claim: Claim) -> String {
     let files = claim.subject?.server.flatMap(course.group.history.server)?.files ?? []
-    let (name, term) = (claim.subject.map(words.name) ?? "A server", Observed(claim.says.term))
+    let name = claim.subject.map(words.name) ?? "A server"
+    let term = Observed(claim.says.term)
     return claim.lines.contains { files.contains($0.file) }
       ? "\(name.asSentenceStart) is elected\(words.sentences.phrase(term, after: "in"))."
       : "\(name.asSentenceStart) is seen as leader\(words.sentences.phrase(term, after: "of"))."

@@ -30,7 +30,9 @@ struct PhaseTimeline {
   ///   - isWhole: whether the logs are drawn from their beginning.
   ///   - servers: the names of the lanes to draw; all if empty.
   init?(_ lanes: PhaseLanes, focus: Focus, isWhole: Bool, servers: [String], marks: [UserMark]) {
-    (self.lanes, self.focus, clock) = (lanes, focus, ClockWords(lanes.words.sentences.symbols))
+    self.lanes = lanes
+    self.focus = focus
+    clock = ClockWords(lanes.words.sentences.symbols)
     let bounds = lanes.course.bounds
     let chosen = Interval(bounds.since ?? .distantPast, bounds.until ?? .distantFuture)
     guard chosen.overlaps(lanes.whole) else { return nil }
@@ -134,7 +136,8 @@ struct PhaseTimeline {
   private static func pins(of lanes: PhaseLanes, _ focus: Focus, in window: Interval, among names: [String])
     -> [LaneChart.Pin]
   {
-    let (words, places) = (lanes.words, LinePlaces(lanes.words.sentences.symbols))
+    let words = lanes.words
+    let places = LinePlaces(lanes.words.sentences.symbols)
     var ranked:
       [(rank: Int, lanes: [String], at: WallTime, text: String, line: SourcePosition?, isWrong: Bool)] = []
     var rest = lanes.faults.filter {
@@ -212,7 +215,8 @@ struct PhaseTimeline {
   private static func otherEvents(of lanes: PhaseLanes, _ focus: Focus) -> [(
     rank: Int, fact: any Fact, text: String, parties: [Party]
   )] {
-    let (words, course) = (lanes.words, lanes.course)
+    let words = lanes.words
+    let course = lanes.course
     let incidents = focus.incidents.filter { incident in
       incident.impact != .noLeader
         && !lanes.faults.contains { $0.incident == incident || $0.isOpen && $0.cause == incident.cause }
@@ -258,7 +262,8 @@ struct PhaseTimeline {
       HistoryStrip(lanes, left: chart.axis.left).draw(
         shown: [chart.axis.window], caption: "shown above", on: &page)
     }
-    let (group, sentences) = (lanes.course.group.group, lanes.words.sentences)
+    let group = lanes.course.group.group
+    let sentences = lanes.words.sentences
     let footer = [
       sentences.symbols.isUnnamed(group) ? nil : "The group is \(sentences.name(group)).",
       chart.pins.contains(where: \.note.isWrong)

@@ -9,7 +9,9 @@ struct BarLook {
   private var pattern: String?
 
   init(_ fill: String, border: String? = nil, thickness: Double) {
-    (self.fill, self.border, self.thickness) = (fill, border, thickness)
+    self.fill = fill
+    self.border = border
+    self.thickness = thickness
   }
 
   /// A dotted outline, or without a thickness a dotted line.
@@ -36,7 +38,10 @@ struct BarLook {
   /// Draws a horizontal or a vertical bar.
   func draw(from start: Canvas.Point, to end: Canvas.Point, title: String? = nil, into canvas: inout Canvas) {
     let (dx, dy) = start.y == end.y ? (0, thickness / 2) : (thickness / 2, 0)
-    let (left, top, right, bottom) = (start.x - dx, start.y - dy, end.x + dx, end.y + dy)
+    let left = start.x - dx
+    let top = start.y - dy
+    let right = end.x + dx
+    let bottom = end.y + dy
     canvas.rectangle(
       x: left, y: top, width: right - left, height: bottom - top, fill: fill,
       stroke: pattern == nil ? border : nil, title: title)

@@ -61,10 +61,12 @@ struct Canvas {
 
   /// The three corners of the head of an arrow's curve; the tip is in the middle.
   static func head(of curve: [Point]) -> [Point] {
-    let (from, tip) = (curve[2], curve[3])
+    let from = curve[2]
+    let tip = curve[3]
     let length = max(
       ((tip.x - from.x) * (tip.x - from.x) + (tip.y - from.y) * (tip.y - from.y)).squareRoot(), 1)
-    let (dx, dy) = ((tip.x - from.x) / length, (tip.y - from.y) / length)
+    let dx = (tip.x - from.x) / length
+    let dy = (tip.y - from.y) / length
     let base: Point = (tip.x - 9 * dx, tip.y - 9 * dy)
     return [(base.x - 4 * dy, base.y + 4 * dx), tip, (base.x + 4 * dy, base.y - 4 * dx)]
   }

@@ -28,7 +28,10 @@ struct Legend {
     guard entries.count < itemMaximum else { return }
     let length = Self.sampleWidth + 6 + TextStyle.remark.width(of: text)
     var row = entries.last?.row ?? 0
-    if end > 0, end + length > width { (row, end) = (row + 1, 0) }
+    if end > 0, end + length > width {
+      row = row + 1
+      end = 0
+    }
     entries.append((text, sample, end, row))
     end += length + 12
   }
@@ -39,7 +42,8 @@ struct Legend {
 
   func draw(x: Double, top: Double, into canvas: inout Canvas) {
     for entry in entries {
-      let (left, y) = (x + entry.x, top + (Double(entry.row) + 0.5) * Self.rowHeight)
+      let left = x + entry.x
+      let y = top + (Double(entry.row) + 0.5) * Self.rowHeight
       entry.sample(left, left + Self.sampleWidth, y, &canvas)
       canvas.label(entry.text, x: left + Self.sampleWidth + 6, y: y, .remark)
     }

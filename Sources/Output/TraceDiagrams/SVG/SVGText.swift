@@ -6,7 +6,8 @@ struct SVGText {
 
   /// The complete document, on the palette's background.
   var document: String {
-    let (w, h) = (Self.number(drawing.width.rounded(.up)), Self.number(drawing.height.rounded(.up)))
+    let w = Self.number(drawing.width.rounded(.up))
+    let h = Self.number(drawing.height.rounded(.up))
     return """
       <?xml version="1.0" encoding="UTF-8"?>
       <svg xmlns="http://www.w3.org/2000/svg" width="\(w)" height="\(h)" viewBox="0 0 \(w) \(h)" role="img" \

@@ -9,7 +9,9 @@ package struct UserMark: Hashable, Sendable {
   package var label: String
 
   package init(time: WallTime, end: WallTime? = nil, label: String) {
-    (self.time, self.end, self.label) = (time, end, label)
+    self.time = time
+    self.end = end
+    self.label = label
   }
 }
 
@@ -20,7 +22,10 @@ package struct PictureNotes: Hashable, Sendable {
   /// In the order of their times.
   package var marks: [UserMark]
 
-  package init(title: String? = nil, marks: [UserMark] = []) { (self.title, self.marks) = (title, marks) }
+  package init(title: String? = nil, marks: [UserMark] = []) {
+    self.title = title
+    self.marks = marks
+  }
 
   package var isBare: Bool { title == "" }
 }

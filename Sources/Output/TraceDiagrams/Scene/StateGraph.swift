@@ -129,7 +129,8 @@ public struct StateGraph: Sendable {
       if isBehavior { node.violated = path.steps[cut].violated }
       let times = merged.compactMap(\.time?.nanoseconds)
       if selection.isFromLogs, let earliest = times.min(), let latest = times.max() {
-        let (from, to) = (WallTime(nanoseconds: earliest), WallTime(nanoseconds: latest))
+        let from = WallTime(nanoseconds: earliest)
+        let to = WallTime(nanoseconds: latest)
         var period = path.clock.stamp(from, after: &day)
         if path.clock.moment(from) != path.clock.moment(to) {
           period += " to " + path.clock.stamp(to, after: &day)

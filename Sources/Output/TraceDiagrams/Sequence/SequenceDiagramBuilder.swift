@@ -237,7 +237,8 @@ struct SequenceDiagramBuilder {
       if events[place].mark == nil, events[place].cue == nil { drawNote(at: place) }
       return
     }
-    let (sent, mark) = (pairing.departures[place], witness(witnesses ?? ends(of: place)))
+    let sent = pairing.departures[place]
+    let mark = witness(witnesses ?? ends(of: place))
     guard source != destination || mark != nil else {
       skipped += 1
       return
@@ -322,7 +323,8 @@ struct SequenceDiagramBuilder {
       return stage([place])
     }
     let state = selected.step.map { "State \($0.number), " } ?? ""
-    let (line, mark) = (state + words.note(selected), witness([place]))
+    let line = state + words.note(selected)
+    let mark = witness([place])
     let isAlone = mark != nil || selected.event.kind.countedAs == .lifecycle
     guard isAlone || selected.cue != nil || line != lastNote[lane] || selected.event.kind.operation != nil
     else {

@@ -25,7 +25,8 @@ extension SpaceTimeLayout.Line {
   fileprivate func crosses(_ xs: ClosedRange<Double>, _ ys: ClosedRange<Double>) -> Bool {
     guard start.y < ys.upperBound, end.y > ys.lowerBound, start.y < end.y else { return false }
     func x(at y: Double) -> Double { start.x + (end.x - start.x) * (y - start.y) / (end.y - start.y) }
-    let (a, b) = (x(at: max(start.y, ys.lowerBound)), x(at: min(end.y, ys.upperBound)))
+    let a = x(at: max(start.y, ys.lowerBound))
+    let b = x(at: min(end.y, ys.upperBound))
     return xs.overlaps(min(a, b)...max(a, b))
   }
 }

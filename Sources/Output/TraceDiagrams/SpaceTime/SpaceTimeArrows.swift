@@ -90,7 +90,8 @@ struct SpaceTimeArrows {
     var isDuplicate = false
     if let copy = start, let original = pairing.originals[copy], passed.contains(original) {
       shown.insert(copy)
-      (start, isDuplicate) = (original, true)
+      start = original
+      isDuplicate = true
     }
     var content = sent ?? message
     content.destination = message.destination

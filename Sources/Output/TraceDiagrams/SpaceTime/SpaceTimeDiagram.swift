@@ -98,14 +98,16 @@ package struct SpaceTimeDiagram {
   private func drawAxis(into canvas: inout Canvas) {
     if !scene.axis.isEmpty { canvas.label(scene.axis, x: Self.margin, y: namesY, .remark) }
     for (_, y) in layout.pauses {
-      let (left, width) = (Self.margin - 6, layout.width - 2 * Self.margin + 12)
+      let left = Self.margin - 6
+      let width = layout.width - 2 * Self.margin + 12
       canvas.rectangle(x: left, y: lanesTop + y - 9, width: width, height: 18, fill: Palette.faintGrey)
     }
     for (text, y) in layout.moments { canvas.label(text, x: Self.margin, y: lanesTop + y, .remark) }
   }
 
   private func draw(lane: Int, into canvas: inout Canvas) {
-    let (x, room) = (layout.x(of: lane), layout.columnWidth - 8)
+    let x = layout.x(of: lane)
+    let room = layout.columnWidth - 8
     let name = Self.laneNameStyle.clipped(scene.lanes[lane].name, width: room)
     canvas.label(name, x: x, y: namesY, Self.laneNameStyle, anchor: .middle)
     if !scene.lanes[lane].state.isEmpty {

@@ -120,7 +120,8 @@ struct SpaceTimeLayout {
       let widest = texts.map { max($0.block.usedWidth, $0.log?.width ?? 0) }.max() ?? 0
       return min(max(widest + Self.textInset + Self.arrowInset, columnWidth / 2), columnWidth).rounded(.up)
     }
-    let (first, last) = (x(of: 0), x(of: scene.lanes.count - 1))
+    let first = x(of: 0)
+    let last = x(of: scene.lanes.count - 1)
     let shrunk = (left: needed(texts.filter { $0.x < first }), right: needed(texts.filter { $0.x > last }))
     let shift = shrunk.left - outerWidths.left
     outerWidths = shrunk
@@ -187,7 +188,8 @@ struct SpaceTimeLayout {
     y = max(y, columnEnds[column] + 8, laneEnds[note.lane] + note.symbol.radius)
     if let day = note.date, day != date {
       moments.append((day, max(y - 15, axisEnd + 7)))
-      (date, axisEnd) = (day, max(y - 8, axisEnd + 14))
+      date = day
+      axisEnd = max(y - 8, axisEnd + 14)
     }
     if let moment = note.moment, moment != moments.last?.text {
       y = max(y, axisEnd + 7)
@@ -203,7 +205,9 @@ struct SpaceTimeLayout {
     symbols.append((note.symbol, note.lane, y))
     columnEnds[column] = y - 8 + block.height + (log == nil ? 0 : LogStrip.height) + 6 * spacing - 3
     laneEnds[note.lane] = y + note.symbol.radius + 1
-    (cursor, noteY, broadcast) = (y, y, [])
+    cursor = y
+    noteY = y
+    broadcast = []
   }
 
   private static func block(of note: SpaceTimeScene.Note, width: Double) -> TextBlock {
@@ -226,7 +230,8 @@ struct SpaceTimeLayout {
 
   /// The side of the lane that fewer arrows cross.
   private func column(for note: SpaceTimeScene.Note) -> Int {
-    let (left, right) = (note.lane, note.lane + 1)
+    let left = note.lane
+    let right = note.lane + 1
     var next: SpaceTimeScene.Arrow?
     for case .departure(let number) in scene.items[index...].prefix(3) where next == nil {
       next = scene.arrows[number]
@@ -299,7 +304,8 @@ struct SpaceTimeLayout {
       add(
         label(of: arrow), beside: arrow.destination, in: arrow.lastColumn, top: columnEnds[arrow.lastColumn])
     }
-    (cursor, broadcast) = (y, [])
+    cursor = y
+    broadcast = []
     latestArrival = (arrow.destination, y)
   }
 

@@ -75,7 +75,8 @@ struct SpaceTimeSceneBuilder {
   }
 
   private mutating func build(_ selection: EventSelection) {
-    let (pairing, order) = (rows.pairing, rows.order)
+    let pairing = rows.pairing
+    let order = rows.order
     let arrows = SpaceTimeArrows(
       events, order: order.filter(drawn.contains), pairing: pairing, participants: participants, words: words,
       of: selection)
@@ -133,7 +134,8 @@ struct SpaceTimeSceneBuilder {
   /// The long waits between notes and drawn events, each at the moment that follows the longest part of the wait.
   private func findPauses(in range: ClosedRange<Int>) -> [Moment: String] {
     var pauses: [Moment: String] = [:]
-    var (drawnTime, latestTime): (Int64?, Int64?) = (nil, nil)
+    var drawnTime: Int64? = nil
+    var latestTime: Int64? = nil
     var longest: (moment: Moment, length: Int64)?
     func pass(_ moment: Moment, at time: Int64, isDrawn: Bool) {
       if let latestTime, time &- latestTime > longest?.length ?? 0 { longest = (moment, time &- latestTime) }
@@ -143,7 +145,8 @@ struct SpaceTimeSceneBuilder {
       if let drawnTime, let longest, time &- drawnTime >= (end.map { $0 &- rows.begin } ?? 0) / 100 {
         pauses[longest.moment] = Wait.words(from: drawnTime, to: time)
       }
-      (drawnTime, longest) = (time, nil)
+      drawnTime = time
+      longest = nil
     }
     for row in range {
       for (i, (change, note)) in rows.changes[row].enumerated()
@@ -208,7 +211,8 @@ struct SpaceTimeSceneBuilder {
           beforeGaps.insert(last)
         }
       } else if selected.earlierTurns > 0, let lane = participants.lane(of: selected.event.server) {
-        (bands[lane], ownBands[lane]) = (.omitted, .omitted)
+        bands[lane] = .omitted
+        ownBands[lane] = .omitted
       }
     }
   }
@@ -221,7 +225,8 @@ struct SpaceTimeSceneBuilder {
     endBands(after: row)
     guard let lane = participants.lane(of: events[place].event.server) else { return }
     // A follower's term changes without a turn, so only the term of a leader or candidate is certain here.
-    let (view, band) = (events[place].after, bands[lane])
+    let view = events[place].after
+    let band = bands[lane]
     let isStanding = band == .role(.leader) || band == .role(.candidate)
     scene.lanes[lane].state =
       isStanding ? (view.role.value?.word ?? "") + (view.term.value.map { " in term \($0)" } ?? "") : ""
@@ -238,7 +243,8 @@ struct SpaceTimeSceneBuilder {
   }
 
   private mutating func addNote(at place: Int, text: String? = nil) {
-    let (selected, event) = (events[place], events[place].event)
+    let selected = events[place]
+    let event = events[place].event
     guard let lane = participants.lane(of: event) else { return }
     let line = String(lines.location(event.position, isNamed: false).drop { $0 == ":" || $0 == " " })
     let note = SpaceTimeScene.Note(
@@ -306,7 +312,8 @@ struct SpaceTimeSceneBuilder {
 
   /// Ends the bands that the trace or the selection no longer supports.
   private mutating func endBands(after row: Int) {
-    let (place, server) = (rows.order[row], events[rows.order[row]].event.server)
+    let place = rows.order[row]
+    let server = events[rows.order[row]].event.server
     if beforeGaps.contains(place), let lane = participants.lane(of: server) {
       ownBands[lane] = .omitted
       refresh(lane, isAtNote: false)

@@ -73,8 +73,10 @@ extension SpaceTimeScene.Arrow {
       canvas.circle(x: start.x, y: start.y, radius: 3, fill: Palette.white, stroke: colour)
     }
     let length = ((end.x - start.x) * (end.x - start.x) + (end.y - start.y) * (end.y - start.y)).squareRoot()
-    let (dx, dy) = ((end.x - start.x) / length, (end.y - start.y) / length)
-    let (baseX, baseY) = (end.x - 9 * dx, end.y - 9 * dy)
+    let dx = (end.x - start.x) / length
+    let dy = (end.y - start.y) / length
+    let baseX = end.x - 9 * dx
+    let baseY = end.y - 9 * dy
     let head = [(x: baseX - 3.5 * dy, y: baseY + 3.5 * dx), end, (x: baseX + 3.5 * dy, y: baseY - 3.5 * dx)]
     canvas.shape(head, fill: look == .onlySent ? Palette.white : colour, stroke: colour)
   }

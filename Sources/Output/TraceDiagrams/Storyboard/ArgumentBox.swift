@@ -45,7 +45,8 @@ struct ArgumentBox {
   }
 
   func draw(on page: inout Page) {
-    let (x, top) = (Page.left + Self.padding, page.y)
+    let x = Page.left + Self.padding
+    let top = page.y
     var y = top + 11
     for (label, value) in rows {
       label.draw(x: x, top: y, into: &page.canvas)

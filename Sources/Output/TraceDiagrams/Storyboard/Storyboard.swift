@@ -47,7 +47,9 @@ package struct Storyboard {
       beats.argument.sides.isEmpty && beats.argument.conclusion != nil && beats.argument.property == nil
       && selection.behavior == nil
     heading.sentence = beats.damage ?? (isInBox ? nil : heading.sentence)
-    (self.beats, self.heading, self.sentences) = (beats, heading, sentences)
+    self.beats = beats
+    self.heading = heading
+    self.sentences = sentences
     remarks = selection.remarks(sentences)
     let omission = selection.omission
     summary =
@@ -110,8 +112,10 @@ package struct Storyboard {
     var bottom = top
     for (column, beat) in beats.all.enumerated() {
       let symbol = DiagramSymbol.mark(beat.number, beat.part == .wrongStep ? .cause : .proof)
-      let (indent, isWrong) = (2 * symbol.radius + 12, beat.part == .wrongStep)
-      let (colour, room) = (isWrong ? Palette.wrong : Palette.text, columnWidth - indent - 8)
+      let indent = 2 * symbol.radius + 12
+      let isWrong = beat.part == .wrongStep
+      let colour = isWrong ? Palette.wrong : Palette.text
+      let room = columnWidth - indent - 8
       var block = TextBlock(beat.caption, .strong.coloured(colour), width: room, maximum: 5)
       block.add(
         beat.detail ?? "", beat.part == .origin ? .remark : .remark.coloured(Palette.wrong), maximum: 3)
@@ -124,7 +128,8 @@ package struct Storyboard {
 
   /// The distance of each drawn index from the left of a log.
   private var offsets: [Double] {
-    let (indices, width) = (cells.indices, cells.entryWidth)
+    let indices = cells.indices
+    let width = cells.entryWidth
     return indices.indices.reduce(into: []) { offsets, i in
       offsets.append(
         i == 0 ? 0 : offsets[i - 1] + width + (indices[i].previous == indices[i - 1] ? 0 : Self.skipWidth))
@@ -132,7 +137,8 @@ package struct Storyboard {
   }
 
   private func drawIndices(top: Double, into canvas: inout Canvas) -> Double {
-    let (width, offsets) = (cells.entryWidth, offsets)
+    let width = cells.entryWidth
+    let offsets = offsets
     canvas.label("index", x: Page.left, y: top + 7, .remark)
     for column in beats.all.indices {
       for (index, offset) in zip(cells.indices, offsets) {
@@ -172,12 +178,11 @@ package struct Storyboard {
       guard let arrow = beat.arrow, arrow.from != arrow.to, let start = ends[column][arrow.from],
         let end = ends[column][arrow.to]
       else { continue }
-      let (bend, colour) = (
-        min(reach[column] + 46, x(of: column + 1) + 10),
-        beat.part == .wrongStep ? Palette.wrong : Palette.text
-      )
+      let bend = min(reach[column] + 46, x(of: column + 1) + 10)
+      let colour = beat.part == .wrongStep ? Palette.wrong : Palette.text
       canvas.arrow(from: start, to: end, bend: bend, stroke: colour)
-      let (apex, style) = ((start.x + end.x + 6 * bend) / 8, TextStyle(colour: colour))
+      let apex = (start.x + end.x + 6 * bend) / 8
+      let style = TextStyle(colour: colour)
       if case let left = max(apex, reach[column]) + 5,
         left + style.width(of: arrow.label) < x(of: column + 1) - 2
       {
@@ -188,7 +193,8 @@ package struct Storyboard {
   }
 
   private func tag(of cell: StoryboardCells.Cell) -> String {
-    let (style, room) = (TextStyle(isBold: true), columnWidth - 14)
+    let style = TextStyle(isBold: true)
+    let room = columnWidth - 14
     let choices = cell.tags.indices.map { cell.tags[$0...].joined(separator: ", ") }
     return choices.first { style.width(of: $0) <= room } ?? style.clipped(choices.last ?? "", width: room)
   }
@@ -204,7 +210,8 @@ package struct Storyboard {
       : cell.leads ? Palette.leader : cell.isFaded || cell.isCutOff ? Palette.warning : Palette.darkGrey
     let tagStyle = TextStyle(colour: colour, isBold: cell.leads || cell.isTagFramed)
     // Without boxes, words above the row could be taken for those of the row before.
-    let (tag, middle) = (tag(of: cell), cell.isBlank ? y + Self.boxHeight / 2 : y - 10)
+    let tag = tag(of: cell)
+    let middle = cell.isBlank ? y + Self.boxHeight / 2 : y - 10
     canvas.label(tag, x: left + (cell.isTagFramed ? 3 : 0), y: middle, tagStyle)
     if cell.isTagFramed {
       canvas.frame(
@@ -212,8 +219,10 @@ package struct Storyboard {
         thickness: 1.5)
     }
     if cell.isBlank { return left + (tag.isEmpty ? 0 : tagStyle.width(of: tag) + 4) }
-    var (right, frames) = (left, Canvas())
-    let (offsets, entryWidth) = (offsets, cells.entryWidth)
+    var right = left
+    var frames = Canvas()
+    let offsets = offsets
+    let entryWidth = cells.entryWidth
     for case (let i, let box?) in cell.boxes.enumerated() {
       let isValue = box.kind == .value
       // The neighboring entries of a snapshot are one box.
@@ -274,8 +283,10 @@ package struct Storyboard {
       }
       name.draw(x: Page.left, top: y + 5, into: &canvas)
       for case (let column, let block?) in blocks.enumerated() {
-        let (x, isNew) = (x(of: column) + 8, row[column]?.isNew == true)
-        let (width, height) = (block.usedWidth + 10, block.height + 10)
+        let x = x(of: column) + 8
+        let isNew = row[column]?.isNew == true
+        let width = block.usedWidth + 10
+        let height = block.height + 10
         if isNew { canvas.rectangle(x: x, y: y, width: width, height: height, fill: Palette.idle) }
         if isNew, beats.all[column].part == .wrongStep {
           canvas.frame(x: x, y: y, width: width, height: height, stroke: Palette.wrong, thickness: 2)

@@ -51,7 +51,9 @@ struct StoryboardCells {
 
   /// - Parameter room: the width that is left for the entries of one log.
   init(_ beats: Scene, room: Double, _ sentences: Sentences) {
-    (self.beats, self.sentences, subject) = (beats, sentences, beats.argument.subject)
+    self.beats = beats
+    self.sentences = sentences
+    subject = beats.argument.subject
     let all = beats.all.flatMap(\.values.values)
     if subject == .logs || subject == .commands {
       chooseIndices(top: all.map(\.log.lastKnownIndex).max() ?? .zero, room: room)

@@ -7,7 +7,9 @@ extension DrawnBehavior {
     var lane = Lane(name: name, server: server)
     for step in steps {
       guard let values = step.state[server]?.observation else { continue }
-      let (at, term, line) = (Int64(step.state.number), values.currentTerm.value, step.state.position)
+      let at = Int64(step.state.number)
+      let term = values.currentTerm.value
+      let line = step.state.position
       if step.isRestart, step.event.server == server {
         lane.pins.append(
           Lane.Pin(

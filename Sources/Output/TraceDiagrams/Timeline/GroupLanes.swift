@@ -89,7 +89,8 @@ package struct GroupLanes {
     for (party, rates) in all where names.contains(party) { sum.add(rates) }
     return sum.periods.compactMap { start, counts in
       let begin = start &+ clock.shift(of: server)
-      let (from, to) = (max(begin, clock.range.lowerBound), min(begin &+ sum.width, clock.range.upperBound))
+      let from = max(begin, clock.range.lowerBound)
+      let to = min(begin &+ sum.width, clock.range.upperBound)
       let slow = counts.slowDisk.count + counts.slowRequests.count
       let errors = max(counts.errors + counts.warnings - slow, 0)
       guard from < to, errors + slow > 0 else { return nil }

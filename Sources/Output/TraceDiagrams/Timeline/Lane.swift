@@ -49,11 +49,14 @@ package struct Lane {
     guard bar.during.length > .zero else { return }
     let first = bars.partitioningIndex { $0.during.end >= bar.during.begin }
     let places = first..<max(first, bars.partitioningIndex { $0.during.begin >= bar.during.end })
-    var (head, middle, tail) = (bars[places].first, bar, bars[places].last)
+    var head = bars[places].first
+    var middle = bar
+    var tail = bars[places].last
     head?.during.end = bar.during.begin
     tail?.during.begin = bar.during.end
     if let equal = head, equal.tone == bar.tone, equal.labels == bar.labels, equal.isGuess == bar.isGuess {
-      (head, middle.during) = (nil, Interval(min(equal.during.begin, bar.during.begin), bar.during.end))
+      head = nil
+      middle.during = Interval(min(equal.during.begin, bar.during.begin), bar.during.end)
     }
     bars.replaceSubrange(
       places, with: [head, middle, tail].compactMap { $0 }.filter { $0.during.begin < $0.during.end })

@@ -45,7 +45,8 @@ struct LaneChart {
   func drawBars(top: Double, avoiding avoided: [String: [Double]] = [:], into canvas: inout Canvas) {
     for (i, lane) in lanes.enumerated() {
       let y = top + Double(i) * (laneHeight + Self.gap)
-      let (bars, pins) = (visibleBars(of: lane), placedPins(on: lane))
+      let bars = visibleBars(of: lane)
+      let pins = placedPins(on: lane)
       canvas.line(
         x1: axis.left, y1: y + laneHeight / 2, x2: axis.right, y2: y + laneHeight / 2,
         stroke: Palette.paleGrey)
@@ -123,7 +124,8 @@ struct LaneChart {
 
   /// Writes the first label that fits into the widest part of a bar that no number takes.
   private func label(_ bar: Lane.Bar, y: Double, avoiding obstacles: [Double], into canvas: inout Canvas) {
-    let (left, right) = (axis.x(bar.during.begin) + 3, axis.x(bar.during.end) - 3)
+    let left = axis.x(bar.during.begin) + 3
+    let right = axis.x(bar.during.end) - 3
     let inner = obstacles.filter { $0 > left - 12 && $0 < right + 12 }.sorted()
     let spans = zip([left] + inner.map { $0 + 12 }, inner.map { $0 - 12 } + [right])
     guard let (from, to) = spans.max(by: { $0.1 - $0.0 < $1.1 - $1.0 }), to - from > 6 else { return }

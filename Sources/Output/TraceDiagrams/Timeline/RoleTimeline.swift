@@ -29,9 +29,10 @@ struct RoleTimeline {
     _ report: StatisticsReport, _ words: StatisticsSentences, filter: EventFilter, marks: StoryMarks?,
     userMarks: [UserMark], isTest: Bool
   ) {
-    (cited, self.words) = (Array(marks?.numbered.prefix(Self.markMaximum) ?? []), words)
+    cited = Array(marks?.numbered.prefix(Self.markMaximum) ?? [])
+    self.words = words
     let symbols = words.sentences.symbols
-    let admitted = report.groups.filter { filter.group ?? $0.group == $0.group }
+    let admitted = report.groups.filter { filter.group.mayEqual($0.group) }
     let ordered = admitted.sorted {
       ($0.group == marks?.group || $0.situation != nil ? 0 : 1)
         < ($1.group == marks?.group || $1.situation != nil ? 0 : 1)
@@ -60,7 +61,8 @@ struct RoleTimeline {
   }
 
   init(_ behavior: DrawnBehavior, _ words: StatisticsSentences, marks: StoryMarks, servers: [ServerID]) {
-    (cited, self.words) = (marks.numbered, words)
+    cited = marks.numbered
+    self.words = words
     guard !marks.hasNoServers else { return }
     add(
       GroupLanes(behavior, words: words), title: nil, servers: servers, marks: cited, userMarks: [],
@@ -144,7 +146,8 @@ struct RoleTimeline {
 
   func drawing(_ heading: PictureHeading) -> Drawing {
     var page = Page(heading)
-    let (clock, places) = (ClockWords(words.sentences.symbols), LinePlaces(words.sentences.symbols))
+    let clock = ClockWords(words.sentences.symbols)
+    let places = LinePlaces(words.sentences.symbols)
     for section in sections {
       if let title = section.title {
         page.add(TextBlock(title, TextStyle(size: 14, isBold: true), width: Page.textWidth, maximum: 2))

@@ -11,7 +11,9 @@ struct ServerLane {
   init(
     _ periods: ServerPeriods, _ history: ClusterHistory, _ clock: TimelineClock, _ words: StatisticsSentences
   ) {
-    (self.periods, self.history, self.clock) = (periods, history, clock)
+    self.periods = periods
+    self.history = history
+    self.clock = clock
     lane = Lane(name: words.name(periods.id), server: periods.id)
     lane.bars = periods.all.map(bar)
     addProcesses()
@@ -20,7 +22,8 @@ struct ServerLane {
   }
 
   private func bar(_ period: ServerCondition.Period) -> Lane.Bar {
-    let (word, hasTimes) = (period.condition.word, clock.scale == .time)
+    let word = period.condition.word
+    let hasTimes = clock.scale == .time
     let described =
       period.state.isFault && !hasTimes
       ? [word + (period.term.map { ", term \($0)" } ?? "")] : period.descriptions

@@ -66,7 +66,8 @@ struct TimelineAxis {
 
   func x(_ position: WallTime) -> Double {
     let i = min(max(anchors.partitioningIndex { $0.at >= position }, 1), anchors.count - 1)
-    let (from, to) = (anchors[i - 1], anchors[i])
+    let from = anchors[i - 1]
+    let to = anchors[i]
     let share = (position - from.at) / max(to.at - from.at, .nanoseconds(1))
     return from.x + (to.x - from.x) * min(max(share, 0), 1)
   }
@@ -77,10 +78,8 @@ struct TimelineAxis {
     let steps = [1, 10, 50, 100, 200, 500].map(Duration.milliseconds) + seconds.map(Duration.seconds)
     let least = window.length / count
     let step = steps.first { $0 >= least } ?? Duration.day * (Int(least / .day) + 1)
-    let (first, last) = (
-      (window.begin - origin).nanoseconds / step.nanoseconds,
-      (window.end - origin).nanoseconds / step.nanoseconds
-    )
+    let first = (window.begin - origin).nanoseconds / step.nanoseconds
+    let last = (window.end - origin).nanoseconds / step.nanoseconds
     return (step, (first...last).map { origin + step * $0 }.filter { $0 >= window.begin })
   }
 }

@@ -31,7 +31,7 @@ package struct TimelinePage {
       self.init(
         page.drawing(marks.heading), "showing the test of \(Numerals.count(page.serverCount, "server"))")
     } else if result.symbols.hasServerLogs, let focus = marks.focus, let course = result.course,
-      filter.group ?? course.group.group == course.group.group,
+      filter.group.mayEqual(course.group.group),
       let lanes = PhaseLanes(course, words)
     {
       self.init(lanes, focus, marks.heading, notes, servers: filter.servers, isWhole: isWhole)
@@ -104,7 +104,9 @@ package struct TimelinePage {
   }
 
   private init(_ drawing: Drawing, _ summary: String, omitsHistory: Bool = false) {
-    (self.drawing, self.summary, self.omitsHistory) = (drawing, summary, omitsHistory)
+    self.drawing = drawing
+    self.summary = summary
+    self.omitsHistory = omitsHistory
   }
 
   private static func remark(unlabelled count: Int) -> String {

@@ -22,10 +22,12 @@ struct UserMarkLayout {
   init(_ marks: [UserMark] = [], on axis: TimelineAxis) {
     // From the right, so that the labels of close marks form steps, which no line crosses.
     for mark in marks.reversed() {
-      let (from, to) = (mark.time, mark.end ?? mark.time)
+      let from = mark.time
+      let to = mark.end ?? mark.time
       guard axis.window.overlaps(Interval(from, to)) else { continue }
       let text = Self.style.clipped(mark.label, width: Self.labelWidthMaximum)
-      let (x, width) = (axis.x(from), Self.style.width(of: text))
+      let x = axis.x(from)
+      let width = Self.style.width(of: text)
       let left = x + 4 + width <= Page.width - 4 ? x + 4 : x - 4 - width
       let label = left...left + width
       let taken = Set(flags.filter { $0.label.overlaps(left - 8...left + width + 8) }.map(\.level))

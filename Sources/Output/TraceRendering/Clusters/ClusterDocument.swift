@@ -39,7 +39,8 @@ package struct ClusterDocument {
 
   /// - Parameter clusters: worst first.
   package init(_ clusters: [(row: ClusterRow, part: Part)], as format: Format) {
-    (self.clusters, self.format) = (clusters, format)
+    self.clusters = clusters
+    self.format = format
   }
 
   package var text: String {

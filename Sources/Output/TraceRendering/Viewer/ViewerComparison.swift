@@ -108,9 +108,11 @@ package struct ViewerComparison {
     _ difference: Difference, _ side: ComparedSide, in runs: [ViewerRun], to json: inout JSONWriter
   ) {
     let number = runs.firstIndex { $0.group == difference.server.group[side] }
-    var (step, own): (Int?, [Int]) = (nil, [])
+    var step: Int? = nil
+    var own: [Int] = []
     if let number, let place = difference.place[side], let server = difference.server.server[side] {
-      let (run, server) = (runs[number], context.sides[side].symbols.canonical(server))
+      let run = runs[number]
+      let server = context.sides[side].symbols.canonical(server)
       let steps = run.steps(at: place.position).filter { run.steps[$0].event.server == server }
       step = steps.first { run.steps[$0].event.kind == place.event?.kind } ?? steps.last
       if let step, place.event != nil {

@@ -49,8 +49,13 @@ package struct ClusterRow: Sendable {
 
   /// A cluster of which nothing could be read.
   package init(_ name: String, error: ReadingError, exitStatus: Int) {
-    (self.name, self.exitStatus, standing) = (name, exitStatus, .error)
-    (warning, events, finding, summary) = (nil, nil, nil, error.description)
+    self.name = name
+    self.exitStatus = exitStatus
+    standing = .error
+    warning = nil
+    events = nil
+    finding = nil
+    summary = error.description
     json = line(errors: [error], notes: [], report: nil)
   }
 
@@ -59,7 +64,10 @@ package struct ClusterRow: Sendable {
     let headline = Headline(result.report, context: context)
     let worst =
       result.diagnosis.notableWarnings.first ?? result.diagnosis.warnings.first(where: \.repeatsViolation)
-    (self.name, self.exitStatus, warning, events) = (name, exitStatus, worst?.kind, result.report.events)
+    self.name = name
+    self.exitStatus = exitStatus
+    warning = worst?.kind
+    events = result.report.events
     standing =
       switch result.verdict {
       case .violates: .violates
@@ -71,13 +79,13 @@ package struct ClusterRow: Sendable {
       }
     if standing == .error {
       let stopped = result.files.first { !$0.wasReadToEnd }?.errors.last
-      (finding, summary) = (
-        nil, (stopped ?? result.readErrors.first)?.description ?? "the input is incomplete"
-      )
+      finding = nil
+      summary = (stopped ?? result.readErrors.first)?.description ?? "the input is incomplete"
     } else {
       finding = Self.topic(of: headline, result)
       summary = Self.summary(of: headline, result, context)
-      (word, state) = (headline.spans[0], headline.state)
+      word = headline.spans[0]
+      state = headline.state
     }
     isModel = result.symbols.run.kind == .model
     if standing == .violates {

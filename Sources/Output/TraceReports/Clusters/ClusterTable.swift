@@ -16,7 +16,9 @@ package struct ClusterTable {
   ///   - rows: worst first; at least one.
   ///   - checkOptions: the options with which a check of one cluster gives the same verdict.
   package init(_ rows: [ClusterRow], checkOptions: [String], options: TextOptions) {
-    (self.rows, self.checkOptions, self.options) = (rows, checkOptions, options)
+    self.rows = rows
+    self.checkOptions = checkOptions
+    self.options = options
     var folder = rows.count > 1 ? rows[0].name[...] : ""
     for row in rows {
       while !folder.isEmpty, folder.last != "/" || !row.name.dropLast().hasPrefix(folder) {

@@ -13,8 +13,11 @@ package struct LiveText {
   private var limits: ScreenLimits { options.isDetailed ? .unlimited : .standard }
 
   package init(_ result: CheckResult, options: TextOptions) {
-    (report, context, self.options) = (result.report, ReportContext(result), options)
-    (sentences, hasState) = (Sentences(symbols: result.symbols), result.course != nil)
+    report = result.report
+    context = ReportContext(result)
+    self.options = options
+    sentences = Sentences(symbols: result.symbols)
+    hasState = result.course != nil
   }
 
   /// One line for each change of state, and for each other finding a paragraph and an empty line.
@@ -77,7 +80,8 @@ package struct LiveText {
       )
       .write([warning], to: &page)
     case .leader(let index, let cluster):
-      let (words, leadership) = (StatisticsSentences(context), cluster.history.leaderships[index])
+      let words = StatisticsSentences(context)
+      let leadership = cluster.history.leaderships[index]
       let time = leadership.start.time.map { " at \(rows.clock.time($0))" } ?? ""
       let term = leadership.term.map { " in term \($0)" } ?? ""
       page.flow(

@@ -26,9 +26,8 @@ struct HistoryJSON {
     writer.objects("shortages", history.shortages) { write($1, to: &$0) }
     writer.object("final") {
       write(history.finalState, to: &$0)
-      let (state, writes) = (
-        history.finalState, group.situation == nil ? nil : history.finalState.acceptsWrites
-      )
+      let state = history.finalState
+      let writes = group.situation == nil ? nil : history.finalState.acceptsWrites
       $0.member("acceptsWrites", writes)
       $0.guessed([
         "leader": state.guesses.contains(.leader) && state.leader != nil,

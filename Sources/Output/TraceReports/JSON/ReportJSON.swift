@@ -153,12 +153,17 @@ public struct ReportJSON {
     switch violation {
     case .property(let violation):
       let description = context.description(of: violation.kind)
-      (layer, rule, reference) = (.facts, description.sentence, description.reference)
-      (because, firstUnexplained) = (sentences.title(of: violation), violation.firstUnexplained)
+      layer = .facts
+      rule = description.sentence
+      reference = description.reference
+      because = sentences.title(of: violation)
+      firstUnexplained = violation.firstUnexplained
     case .step(let refutation):
-      (layer, rule) = (.conformance, ConformanceDescription.sentence)
+      layer = .conformance
+      rule = ConformanceDescription.sentence
       reference = refutation.nearMisses.first?.rule.reference ?? ConformanceDescription.reference
-      (because, firstUnexplained) = (sentences.sentence(refutation), refutation.position)
+      because = sentences.sentence(refutation)
+      firstUnexplained = refutation.position
     }
     writer.member("property", violation.rule)
     writer.member("layer", layer.rawValue)

@@ -109,7 +109,8 @@ public struct MinimizationText {
 
   /// Compares steps where possible, because a re-execution records more events per step than a log does.
   private var isSmaller: Bool {
-    let (before, after) = (minimization.before, minimization.after)
+    let before = minimization.before
+    let after = minimization.after
     let isShorter =
       before.steps.flatMap { steps in after.steps.map { $0 < steps } } ?? (after.events < before.events)
     return isShorter || after.servers < before.servers || after.terms < before.terms

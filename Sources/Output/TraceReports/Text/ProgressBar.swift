@@ -19,8 +19,10 @@ package struct ProgressBar: Sendable {
   ///   - bytesRead: if given, the throughput is shown in bytes instead of the unit.
   package init(done: Int, of total: Int?, _ unit: Unit, bytesRead: Int? = nil) {
     // A total that is exceeded by more than 5% counts as unknown; the file may have grown.
-    (self.done, self.total) = (done, total.flatMap { $0 > 0 && done <= $0 + $0 / 20 ? max($0, done) : nil })
-    (self.unit, self.bytesRead) = (unit, bytesRead)
+    self.done = done
+    self.total = total.flatMap { $0 > 0 && done <= $0 + $0 / 20 ? max($0, done) : nil }
+    self.unit = unit
+    self.bytesRead = bytesRead
   }
 
   /// The line, narrower than the width so that the terminal does not wrap it.

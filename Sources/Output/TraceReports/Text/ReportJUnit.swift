@@ -123,7 +123,8 @@ public struct ReportJUnit {
 
   /// One case for all warnings and deviations, which fails only if the context asks for that.
   private var warnings: TestCase {
-    let (warnings, words) = (context.diagnosis(of: report).warnings, StatisticsSentences(context))
+    let warnings = context.diagnosis(of: report).warnings
+    let words = StatisticsSentences(context)
     let lines = warnings.flatMap(words.lines(ofWarning:))
     let deviations = DeviationSentences.all(in: report, sentences)
     var testCase = TestCase(
@@ -137,7 +138,8 @@ public struct ReportJUnit {
 
   /// One case that prints all incidents, and fails only if the context names the cause of one, or the state.
   private var incidents: TestCase {
-    let (all, words) = (context.diagnosis(of: report).incidents, StatisticsSentences(context))
+    let all = context.diagnosis(of: report).incidents
+    let words = StatisticsSentences(context)
     var testCase = TestCase(name: "Incidents", assertions: all.count, output: all.flatMap(words.lines(of:)))
     if let failing = all.first(where: context.fails(on:)) {
       testCase.outcome = ("failure", failing.headline(words), testCase.output)

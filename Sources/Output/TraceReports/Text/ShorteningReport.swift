@@ -19,12 +19,16 @@ package struct ShorteningReport {
     ending: MinimizationSummary.Ending, choice: String?
   ) {
     self.choice = choice
-    let (report, context) = (result.report, ReportContext(result))
-    (self.report, self.context) = (report, context)
+    let report = result.report
+    let context = ReportContext(result)
+    self.report = report
+    self.context = context
     guard let account = BehaviorAccount(report, context: context) else { return nil }
-    (self.shortening, self.account, self.before, self.after, self.ending) = (
-      shortening, account, before, after, ending
-    )
+    self.shortening = shortening
+    self.account = account
+    self.before = before
+    self.after = after
+    self.ending = ending
   }
 
   private var states: [Int] {

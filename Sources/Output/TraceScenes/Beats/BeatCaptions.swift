@@ -46,7 +46,7 @@ struct BeatCaptions {
 
   /// What a restart has kept of the state that the argument is about, to follow "restarts".
   func recovery(_ state: Recovered) -> String {
-    if state.term == .known(.zero), state.lastLog.index.value ?? .zero == .zero { return " with empty state" }
+    if state.term == .known(.zero), state.lastLog.index.value.mayEqual(.zero) { return " with empty state" }
     if isAboutLogs, let last = state.lastLog.index.value {
       return last == .zero ? " with an empty log" : " with entries up to \(last)"
     }
@@ -76,7 +76,7 @@ struct BeatCaptions {
     func name(_ other: ServerID) -> String { sentences.name(other, from: server) }
     return switch statement {
     case .started(let state): (before == ServerValues() ? "starts" : "restarts") + recovery(state)
-    case .inTerm(let term): before.term ?? term > term ? "goes back to term \(term)" : nil
+    case .inTerm(let term): before.term.isKnownAbove(term) ? "goes back to term \(term)" : nil
     case .becameCandidate(let term): "campaigns in term \(term)"
     case .becameLeader(let term): "is elected in term \(term)"
     case .leads(let term):
@@ -124,10 +124,8 @@ struct BeatCaptions {
   }
 
   private func sending(_ message: Message, by server: ServerID) -> String? {
-    let (peer, term) = (
-      message.destination.value.map(sentences.name) ?? "another server",
-      sentences.phrase(message.term, after: "in")
-    )
+    let peer = message.destination.value.map(sentences.name) ?? "another server"
+    let term = sentences.phrase(message.term, after: "in")
     switch message.body {
     case .requestVoteRequest(let request):
       guard isAboutLogs, let last = request.lastLogIndex.value else { return "asks for votes" + term }

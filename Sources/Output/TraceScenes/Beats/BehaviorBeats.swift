@@ -17,7 +17,9 @@ struct BehaviorBeats {
     _ steps: [DrawnStep], servers: [ServerID], account: BehaviorAccount?, _ words: BehaviorSentences,
     _ sentences: Sentences
   ) {
-    (self.steps, self.words, self.sentences) = (steps, words, sentences)
+    self.steps = steps
+    self.words = words
+    self.sentences = sentences
     isRaft = !words.behavior.hasNoServers && words.behavior.resemblesRaft
     beats.servers = isRaft ? servers : []
     let places = Dictionary(zip(steps.map(\.state.number), 0...)) { first, _ in first }
@@ -63,7 +65,8 @@ struct BehaviorBeats {
     for i in beats.all.indices {
       if beats.all[i].place == place { beats.all[i].part = .wrongStep }
       if beats.all[i].place == damage?.place {
-        (beats.all[i].part, beats.all[i].detail) = (.damage, damage.map { "\($0.violation.kind.name) fails" })
+        beats.all[i].part = .damage
+        beats.all[i].detail = damage.map { "\($0.violation.kind.name) fails" }
         beats.all[i].harm = damage?.violation.wordedClash.flatMap(
           BeatCaptions(argument: beats.argument, sentences: sentences).harm)
       }
@@ -85,7 +88,8 @@ struct BehaviorBeats {
   private mutating func explainLastStep(_ ranked: [Int]) {
     let last = steps.count - 1
     let changes = changes
-    let (all, telling) = (steps[last].state.differences, words.tellingDifferences(of: steps[last].state))
+    let all = steps[last].state.differences
+    let telling = words.tellingDifferences(of: steps[last].state)
     let changed = telling + all.filter { !isRaft && all.count <= Self.changeMaximum && !telling.contains($0) }
     let own = changes.filter { $0.place == last }
     let isAboutLogs = (own.isEmpty ? changes.filter { ranked.prefix(4).contains($0.place) } : own).contains {
@@ -107,7 +111,8 @@ struct BehaviorBeats {
       let rows = words.changes(others.isEmpty ? changed : others, valueMaximum: 150).prefix(
         Self.changeMaximum)
       beats.argument.sides = rows.map { StoryArgument.Side(label: $0.path, text: $0.change) }
-      (beats.argument.namesVariables, beats.argument.code) = (true, code(at: last))
+      beats.argument.namesVariables = true
+      beats.argument.code = code(at: last)
     }
     beats.argument.conclusion = words.continuation
     show(ranked)
@@ -148,11 +153,12 @@ struct BehaviorBeats {
     var values = ServerValues()
     guard let own = steps[place].state[server] else { return values }
     let shown = own.observation
-    (values.role, values.vote) = (shown.role.value.map(DrawnRole.role) ?? .unknown, shown.votedFor)
+    values.role = shown.role.value.map(DrawnRole.role) ?? .unknown
+    values.vote = shown.votedFor
     values.term = shown.currentTerm.value ?? (values.leads ? steps[place].state.globalTerm : nil)
-    (values.log, values.commit, values.members) = (
-      steps[place].log(of: server), shown.commitIndex.value, shown.configuration.value
-    )
+    values.log = steps[place].log(of: server)
+    values.commit = shown.commitIndex.value
+    values.members = shown.configuration.value
     if values.role == .role(.candidate) || values.leads { values.counted = own.volatile?.votesGranted.value }
     return values
   }

@@ -261,7 +261,7 @@ struct EventBeats {
     for line in draft.lines where line.server == beat.server && line.position == beat.position {
       // The message of a vote or a leadership may carry a term other than the one that the check has established.
       let statedTerm = ordered.events[beat.place].event.termAfter
-      if case .voted(let candidate, let term)? = line.statement, statedTerm ?? term <= term {
+      if case .voted(let candidate, let term)? = line.statement, statedTerm.mayBeAtMost(term) {
         values[beat.server]?.take(.vote(candidate, in: term))
       }
       if case .leads(let term)? = line.statement, values[beat.server]?.role != .role(.follower) {

@@ -27,9 +27,8 @@ struct OrderedEvents {
     var stated: [ServerID: ServerValues.Standing] = [:]
     changes = events.enumerated().map { place, selected in
       let server = selected.event.server
-      var (before, after) = (
-        ServerValues(selected.before, selected.logBefore), ServerValues(selected.after, selected.logAfter)
-      )
+      var before = ServerValues(selected.before, selected.logBefore)
+      var after = ServerValues(selected.after, selected.logAfter)
       after.keptSnapshot = selected.snapshotEnd
       before.stated = stated[server]
       after.stated = selected.standing(after: stated[server])
@@ -40,9 +39,8 @@ struct OrderedEvents {
         applied[server] = entry
       }
       after.applied = applied[server]
-      (before.commit, after.commit) = (
-        selected.announcedBefore ?? before.commit, selected.announced ?? after.commit
-      )
+      before.commit = selected.announcedBefore ?? before.commit
+      after.commit = selected.announced ?? after.commit
       return ValueChange(place: place, server: server, before: before, after: after)
     }
     var exchanges = events.indices.map { [$0] }
@@ -60,7 +58,9 @@ struct OrderedEvents {
     self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }
     symbols = sentences.symbols
     areInterleaved = DisplayOrder.areInterleaved(pool)
-    (self.events, self.exchanges, isOneFile) = (events, exchanges, events.areFromOneFile)
+    self.events = events
+    self.exchanges = exchanges
+    isOneFile = events.areFromOneFile
   }
 
   /// The event of a line that shows a statement best; one line can hold several.
@@ -116,7 +116,9 @@ struct OrderedEvents {
         // What a server makes of a message shows only later.
         let before = changes[own].before
         if now.event.arrivingMessage != nil {
-          (known.role, known.term, known.vote) = (before.role, before.term, before.vote)
+          known.role = before.role
+          known.term = before.term
+          known.vote = before.vote
         }
         known.term = known.term ?? now.event.departingMessage?.term.value
       }

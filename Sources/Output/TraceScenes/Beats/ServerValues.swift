@@ -62,8 +62,12 @@ package struct ServerValues: Equatable, Sendable {
   package init() {}
 
   init(_ state: ShownState, _ log: ShownLog) {
-    (role, term, vote, self.log) = (DrawnRole(state), state.term.value, state.votedFor, log)
-    (commit, members) = (state.commitIndex.lowerBound, state.configuration.value)
+    role = DrawnRole(state)
+    term = state.term.value
+    vote = state.votedFor
+    self.log = log
+    commit = state.commitIndex.lowerBound
+    members = state.configuration.value
   }
 
   package init(_ server: StateSketch.Server, columns: [StateColumn]) {
@@ -83,7 +87,7 @@ package struct ServerValues: Equatable, Sendable {
   package func shows(_ value: Value) -> Bool {
     switch value {
     case .term(let wanted): term == wanted
-    case .vote(let candidate, let wanted): vote == .known(candidate) && wanted ?? term == term ?? wanted
+    case .vote(let candidate, let wanted): vote == .known(candidate) && wanted.agrees(with: term)
     case .leads(let wanted): leads && term == wanted
     case .entry(let entry):
       entry.index > .zero && entry.index <= log.lastKnownIndex
@@ -103,9 +107,12 @@ package struct ServerValues: Equatable, Sendable {
     switch value {
     case .term(let shown): term = shown
     case .vote(let candidate, let shown):
-      if shown ?? term != term { role = .unknown }
-      (vote, term) = (.known(candidate), shown ?? term)
-    case .leads(let shown): (role, term) = (.role(.leader), shown)
+      if shown.isKnownToDiffer(from: term) { role = .unknown }
+      vote = .known(candidate)
+      term = shown ?? term
+    case .leads(let shown):
+      role = .role(.leader)
+      term = shown
     case .entry(let entry):
       log.hold(entry)
       if entry.index > log.lastKnownIndex { log = ShownLog(entries: [entry]) }

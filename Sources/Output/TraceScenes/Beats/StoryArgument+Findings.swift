@@ -4,14 +4,14 @@ import TraceFormat
 /// The argument of each kind of finding. One without a comparison states the report's cause instead.
 extension StoryArgument {
   init(_ refutation: Refutation, _ sentences: Sentences) {
-    let (words, comparisons) = (
-      sentences.explanation(of: refutation), Comparisons(server: refutation.server, sentences: sentences)
-    )
+    let words = sentences.explanation(of: refutation)
+    let comparisons = Comparisons(server: refutation.server, sentences: sentences)
     let miss = refutation.nearMisses.first
     self =
       miss.flatMap { comparisons.of(refutation, $0) }
       ?? comparisons.fallback(refutation.proof, values: [miss?.expected, miss?.found].compactMap { $0 })
-    (conclusion, rule) = (conclusion ?? words.cause, rule ?? words.rule)
+    conclusion = conclusion ?? words.cause
+    rule = rule ?? words.rule
     reason = words.cause?.firstSentence ?? words.headline
     trigger = sentences.trigger(of: refutation)
     let lines = [trigger == nil ? nil : refutation.trigger?.position, refutation.position]
@@ -29,7 +29,9 @@ extension StoryArgument {
     self =
       violation.wordedClash.flatMap { Comparisons.of($0, violation.witnesses, sentences) }
       ?? Comparisons(server: last.server, sentences: sentences).fallback(violation.witnesses)
-    (conclusion, rule, property) = (conclusion ?? words.cause, words.rule, violation.kind.name)
+    conclusion = conclusion ?? words.cause
+    rule = words.rule
+    property = violation.kind.name
     reason = words.cause?.firstSentence ?? words.headline
     code = (violation.firstUnexplained ?? last.position).caller.map {
       VisibleText.escaped(sentences.symbols[$0])
@@ -224,7 +226,8 @@ extension Comparisons {
     }
     switch clash {
     case .twoLeaders(let a, let b, let term):
-      let (first, second) = (by(a), by(b))
+      let first = by(a)
+      let second = by(b)
       return first.compare(
         .votes, first.earlier("leader of term \(term)", first.n, .leads(term)),
         second.earlier("leader of term \(term)", second.n, .leads(term)), "A term must not have two leaders.")
@@ -272,7 +275,7 @@ extension Comparisons {
       let all = lines.compactMap { line in line.statement.entry.map { (server: line.server, entry: $0) } }
       let held = all.filter { $0.entry.index == index }
       if held.count == 1, let term = held[0].entry.term.value,
-        let later = all.first(where: { $0.entry.index > index && $0.entry.term.value ?? term < term })
+        let later = all.first(where: { $0.entry.index > index && $0.entry.term.value.isKnownBelow(term) })
       {
         var argument = by(later.server).entries(held[0], later, areApplied: false)
         argument.conclusion = "Terms never fall within a log, so their entries at index \(index) differ."

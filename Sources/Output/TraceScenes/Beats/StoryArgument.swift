@@ -131,7 +131,8 @@ struct Comparisons {
   func staleVote(of voter: ServerID, _ own: LogPosition, for candidate: ServerID, _ theirs: LogPosition)
     -> StoryArgument
   {
-    let (v, c) = (sentences.name(voter), sentences.name(candidate))
+    let v = sentences.name(voter)
+    let c = sentences.name(candidate)
     let conclusion =
       theirs.term < own.term
       ? "Term \(theirs.term) < term \(own.term), so \(v) must refuse\(theirs.index > own.index ? ", although \(c)'s log is longer" : "")."
@@ -151,7 +152,8 @@ struct Comparisons {
       plain("votes that \(n) can count" + sentences.phrase(Observed(term), after: "in"), tally(supporters)),
       plain("a quorum", "\(needed)"), "\(count) < \(needed), so \(n) must not lead.")
     if let term { argument.sides[0] = now(argument.sides[0].label, argument.sides[0].text, .leads(term)) }
-    (argument.supporters, argument.leader) = (supporters, server)
+    argument.supporters = supporters
+    argument.leader = server
     return argument
   }
 
@@ -163,7 +165,8 @@ struct Comparisons {
       .logs, now("servers that \(verb) entry \(index)", tally(supporters), .commit(index)),
       plain("a quorum", "\(needed)"),
       "\(supporters.count) < \(needed), so \(n) must not commit it.")
-    (argument.supporters, argument.leader) = (supporters, server)
+    argument.supporters = supporters
+    argument.leader = server
     return argument
   }
 

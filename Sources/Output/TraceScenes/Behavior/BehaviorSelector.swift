@@ -27,7 +27,9 @@ struct BehaviorSelector {
       messages[end.place].append(
         (end.event, (pairing.departures[i] ?? pairing.arrivals[i]).map { ends[$0].place }))
     }
-    (self.behavior, self.marks, self.messages) = (behavior, marks, messages)
+    self.behavior = behavior
+    self.marks = marks
+    self.messages = messages
 
     func places(_ numbers: [Int]?) -> [Int] {
       let wanted = Set(numbers ?? [])
@@ -127,7 +129,7 @@ struct BehaviorSelector {
       else { continue }
       let isRead = { (end: End) in
         end.event.server == server && end.event.kind.name == .messageReceived
-          && end.event.kind.message?.term == now.currentTerm && end.partner ?? place < place
+          && end.event.kind.message?.term == now.currentTerm && end.partner.isKnownBelow(place)
       }
       guard let later = messages[place...].firstIndex(where: { $0.contains(where: isRead) }),
         let offset = messages[later].firstIndex(where: isRead)
@@ -159,8 +161,11 @@ struct BehaviorSelector {
     omission.unit = "state"
     let rows = rows(of: Set(chosen), messages: messages)
     var selection = EventSelection(events: rows.drawn, omission: omission, context: context)
-    (selection.marks, selection.background, selection.isComplete) = (marks, rows.background, true)
-    (selection.behavior, selection.places) = (behavior, chosen)
+    selection.marks = marks
+    selection.background = rows.background
+    selection.isComplete = true
+    selection.behavior = behavior
+    selection.places = chosen
     selection.beats = behavior.beats
     return selection
   }
@@ -169,7 +174,8 @@ struct BehaviorSelector {
   private func rows(of chosen: Set<Int>, messages: [[End]]) -> (
     drawn: [SelectedEvent], background: [SelectedEvent]
   ) {
-    var (drawn, background): ([SelectedEvent], [SelectedEvent]) = ([], [])
+    var drawn: [SelectedEvent] = []
+    var background: [SelectedEvent] = []
     var latest: [ServerID: SelectedEvent] = [:]
     let namedArrows = NamedArrow.byState(of: behavior.source.states)
     func row(_ event: TraceEvent, reaching step: DrawnStep? = nil) -> SelectedEvent {
@@ -202,9 +208,11 @@ struct BehaviorSelector {
         drawn.append(note)
       }
       for server in behavior.servers {
-        let (shown, values) = (latest[server]?.after, step.state[server]?.observation)
+        let shown = latest[server]?.after
+        let values = step.state[server]?.observation
         guard shown?.role != values?.role || shown?.term.exact != values?.currentTerm else { continue }
-        (event.server, event.kind) = (server, .observed)
+        event.server = server
+        event.kind = .observed
         background.append(row(event, reaching: step))
       }
       for event in later { drawn.append(row(event)) }

@@ -14,7 +14,8 @@ extension DrawnBehavior {
           || step.state[server]?.volatile?.votesGranted != before.state[server]?.volatile?.votesGranted)
     }
     return steps.map { step in
-      let (number, position) = (step.state.number, step.state.position)
+      let number = step.state.number
+      let position = step.state.position
       let mark = marks?.mark(at: position)?.part
       let drawn = PathEvent(
         number: number, label: step.sentence, location: labels.sentences.location(position),

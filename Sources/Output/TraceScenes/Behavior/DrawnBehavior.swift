@@ -32,13 +32,14 @@ package struct DrawnBehavior: Sendable {
     guard !result.symbols.run.behaviors.isEmpty,
       let account = BehaviorAccount(result.report, context: ReportContext(result))
     else { return nil }
-    let isReported = group ?? account.group == account.group
+    let isReported = group.mayEqual(account.group)
     self.init(
       group ?? account.group, account: isReported ? account : nil,
       result.symbols)
     guard isReported else { return }
     violatedRule = result.verdict == .violates ? account.violation?.name ?? "Raft" : nil
-    (headline, wrongState) = (account.title ?? account.headline, account.wrongStep?.state)
+    headline = account.title ?? account.headline
+    wrongState = account.wrongStep?.state
     isTitledByFailure = account.title != nil
     heading = PictureHeading(account, result.verdict)
     let opening = isTitledByFailure ? [account.assessment] + account.caveats : [account.opening]
@@ -57,7 +58,9 @@ package struct DrawnBehavior: Sendable {
     words.detail = account?.words.detail ?? .values
     // The steps of a specification without servers are drawn on one lane.
     let lane = source.states.lazy.compactMap(\.servers.first).first?.id ?? symbols.server("model")
-    (self.group, self.source, self.story) = (group, source, story)
+    self.group = group
+    self.source = source
+    self.story = story
     headline = "the states of \(sentences.name(group))"
     heading = PictureHeading(title: headline.asSentenceStart)
     steps = source.states.map { state in
@@ -89,7 +92,8 @@ package struct DrawnBehavior: Sendable {
 
   /// The beats and the last step, each marked with the number of its state.
   var marks: [StoryMark] {
-    let (last, violations) = (steps[steps.count - 1].state.number, violations)
+    let last = steps[steps.count - 1].state.number
+    let violations = violations
     let told = Set(beats.all.map(\.number) + [last])
     return steps.filter { told.contains($0.state.number) }.map { step in
       let number = step.state.number

@@ -29,7 +29,8 @@ package struct DrawnStep: Sendable {
     let named = names.lazy.compactMap { name in state.servers.first { symbols[$0.id] == name } }.first
     let server = actor ?? main?.server ?? named?.id ?? lane
     self.state = state
-    (action, effect) = (words.label(of: state), words.effect(of: state))
+    action = words.label(of: state)
+    effect = words.effect(of: state)
     definition = words.action(of: state).flatMap(BehaviorSentences.definition)
     event = TraceEvent(group: group, server: server, position: state.position, kind: main?.kind ?? .observed)
     isRestart = main?.kind == .start && state.events.contains { $0.kind == .crash }
@@ -71,9 +72,15 @@ package struct DrawnStep: Sendable {
     guard var values = state[server]?.observation else { return view }
     values.currentTerm = values.currentTerm.or(Observed(state.globalTerm))
     // These would imply a role or a removal that the state does not have.
-    (values.leader, values.configuration, values.moment) = (.unknown, .unknown, .after)
-    var (start, dialect) = (event, SourceDialect())
-    (start.server, start.kind, start.observation, dialect.isComplete) = (server, .start, values, true)
+    values.leader = .unknown
+    values.configuration = .unknown
+    values.moment = .after
+    var start = event
+    var dialect = SourceDialect()
+    start.server = server
+    start.kind = .start
+    start.observation = values
+    dialect.isComplete = true
     var log = CarriedLog()
     view.follow(start, with: &log, dialect: dialect, symbols: nil)
     return view

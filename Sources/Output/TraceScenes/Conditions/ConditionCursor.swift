@@ -20,7 +20,9 @@ struct ConditionCursor {
   private var isDeferred = true
 
   init(server: ServerID, periods: [ServerCondition.Period], times: [Int64]) {
-    (self.server, upcoming, self.times) = (server, periods[...], times[...])
+    self.server = server
+    upcoming = periods[...]
+    self.times = times[...]
   }
 
   /// The changes up to a time on the common clock.
@@ -41,7 +43,8 @@ struct ConditionCursor {
   /// The change that a row of the server causes.
   mutating func take(_ row: SelectedEvent) -> Change? {
     let isTurn = DrawnRole(row.after) != role || row.event.kind == .start
-    (role, time) = (DrawnRole(row.after), times.removeFirst())
+    role = DrawnRole(row.after)
+    time = times.removeFirst()
     while let first = upcoming.first, first.from <= time { period = upcoming.removeFirst() }
     isDeferred =
       period?.from == time && !(role == .down && period?.state == .possiblyDown)

@@ -39,7 +39,8 @@ package struct ConditionPlacement: Sendable {
         in: cluster, clock, words: StatisticsSentences(forDiagrams: result.symbols))
       {
         let id = result.symbols.canonical(server.id)
-        (periods[id], shifts[id]) = (server.all, clock.shift(of: server.id))
+        periods[id] = server.all
+        shifts[id] = clock.shift(of: server.id)
       }
     }
   }
@@ -91,7 +92,9 @@ package struct ConditionPlacement: Sendable {
     var waiting: [(server: ServerID, term: Term?)] = []
     var changed: Set<ServerID> = []
     for (index, row) in rows.enumerated() {
-      let (server, state, role) = (row.event.server, row.after, DrawnRole(row.after))
+      let server = row.event.server
+      let state = row.after
+      let role = DrawnRole(row.after)
       if changed.remove(server) != nil {
         changes[index].append(Change(server: server, condition: nil, isAtRow: true))
       }

@@ -23,7 +23,8 @@ package struct ConditionRows {
     begin = selection.begin
     pairing = MessagePairing(rows: events)
     let order = DisplayOrder(events, pairing: pairing, byTime: true).places
-    (self.events, self.order) = (events, order)
+    self.events = events
+    self.order = order
     drawn = Set(events.indices.filter { ordinals.contains(events[$0].ordinal) })
     // In one file without timestamps, such as a model's trace, a lack of events does not suggest a crash.
     let mayEnd = !events.areFromOneFile || selection.events.contains { $0.event.time.isKnown }
@@ -34,7 +35,10 @@ package struct ConditionRows {
     var isInside = false
     var counts: [ServerID: Int] = [:]
     for row in changes.indices.reversed() {
-      if row < order.count, drawn.contains(order[row]) { (isInside, counts) = (true, [:]) }
+      if row < order.count, drawn.contains(order[row]) {
+        isInside = true
+        counts = [:]
+      }
       for i in changes[row].indices.reversed() {
         let change = changes[row][i].change
         guard let period = change.period, period.state.isFault, !period.isSequel || selection.isExhaustive,
@@ -85,7 +89,8 @@ package struct ConditionRows {
       }
       guard row == range.upperBound || drawn.contains(order[row]) else { continue }
       let ordinal = row < order.count && drawn.contains(order[row]) ? events[order[row]].ordinal : nil
-      (notes[ordinal], pending) = (pending.map { ($0.change, $0.text) }, [])
+      notes[ordinal] = pending.map { ($0.change, $0.text) }
+      pending = []
     }
     return notes
   }

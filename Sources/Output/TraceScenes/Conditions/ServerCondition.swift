@@ -8,7 +8,10 @@ package struct ServerCondition: Hashable, Sendable {
   package let state: State
   package let isGuess: Bool
 
-  package init(_ state: State, isGuess: Bool = false) { (self.state, self.isGuess) = (state, isGuess) }
+  package init(_ state: State, isGuess: Bool = false) {
+    self.state = state
+    self.isGuess = isGuess
+  }
 
   package var word: String { (isGuess ? "probably " : "") + state.word }
 

@@ -54,7 +54,8 @@ package struct ServerPeriods {
       placed.statedLength = incident?.statedLength
       return placed
     }
-    (all, downtimes) = (timeline.periods.map(placed), timeline.downtimes.mapValues(placed))
+    all = timeline.periods.map(placed)
+    downtimes = timeline.downtimes.mapValues(placed)
     joinSilences()
     if let current = group.incidents.first(where: { $0.isOngoing && $0.culprits == [.server(id)] }) {
       confirmFailure(at: words.flatMap { IncidentSentences(current, $0).decidingLine?.position })

@@ -65,9 +65,10 @@ package struct LoopRecorder {
     else { return nil }
     let failed = result.diagnosis.warnings.first { $0.kind == .testFailed }?.group
     let known = result.diagnosis.statistics?.groups.first { $0.group == story.warning?.group ?? failed }
-    (self.story, group, symbols, failure) = (
-      story, (known ?? first).group, result.symbols, story.warning?.missingStep
-    )
+    self.story = story
+    group = (known ?? first).group
+    symbols = result.symbols
+    failure = story.warning?.missingStep
     cited =
       story.warning?.facts.compactMap { $0 as? ProgressFailure }.filter {
         $0.kind == story.warning?.missingStep?.kind
@@ -105,9 +106,8 @@ package struct LoopRecorder {
     let event = event.withCanonicalServers(symbols)
     guard let message = event.arrivingMessage ?? event.departingMessage, event.kind.name != .messageDropped
     else { return }
-    let (line, isSent) = (
-      Line(message: message, position: event.position, rpc: event.rpc), event.departingMessage != nil
-    )
+    let line = Line(message: message, position: event.position, rpc: event.rpc)
+    let isSent = event.departingMessage != nil
     if event.position == first { opening = line }
     if !isSent, !message.body.isResponse {
       received[event.server, default: PendingRequests()].add(message, rpc: line.rpc, line)
@@ -136,7 +136,7 @@ package struct LoopRecorder {
       guard isOwn else { return }
       if !isSent { return attach(reply: line) }
       let isWanted =
-        message.body.comesFromLeader && type ?? message.body.type == message.body.type
+        message.body.comesFromLeader && type.mayEqual(message.body.type)
         && message.term.agrees(with: .known(failure.term))
       guard isWithin, isWanted, peer == nil || message.destination.value == peer else { return }
       keep(Attempt(server: event.server, time: event.time.value, lines: [line]))
@@ -170,7 +170,10 @@ package struct LoopRecorder {
   ) {
     guard let term = message.term.value, latestLedTerm.map({ term > $0 }) ?? true else { return }
     latestLedTerm = term
-    if position < cited.min() ?? first { (all, isPartial) = ([], false) }
+    if position < cited.min() ?? first {
+      all = []
+      isPartial = false
+    }
     isOver = position > last
   }
 

@@ -87,7 +87,8 @@ package struct Exchanges {
 
   private mutating func link(_ place: Int, _ other: Int?) {
     guard let other else { return }
-    let (a, b) = (root(of: place), root(of: other))
+    let a = root(of: place)
+    let b = root(of: other)
     parents[max(a, b)] = min(a, b)
   }
 

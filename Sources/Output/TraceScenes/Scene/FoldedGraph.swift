@@ -75,7 +75,8 @@ package struct FoldedGraph {
     let among = (edges + shortcuts { places[$0] != nil }).compactMap { edge -> Edge? in
       guard let source = places[edge.source], let target = places[edge.target] else { return nil }
       var edge = edge
-      (edge.source, edge.target) = (source, target)
+      edge.source = source
+      edge.target = target
       return edge
     }
     hidden.nodes = nodes.count - kept.count

@@ -144,7 +144,8 @@ extension TraceEvent {
 extension VoteDecision {
   /// The request that was decided on.
   package func request(to voter: ServerID) -> Message {
-    let (index, term) = (lastLogIndex, lastLogTerm)
+    let index = lastLogIndex
+    let term = lastLogTerm
     return Message(
       source: candidate, destination: .known(voter), term: self.term,
       body: isPreVote

@@ -14,7 +14,9 @@ package struct PictureHeading: Sendable {
   package var isBare: Bool { title.isEmpty }
 
   package init(title: String, sentence: String? = nil) {
-    (self.title, self.sentence, name) = (title, sentence, title)
+    self.title = title
+    self.sentence = sentence
+    name = title
   }
 
   /// - Parameter focus: what the diagram of a cluster is about.
@@ -100,7 +102,8 @@ package struct PictureHeading: Sendable {
   package func titled(_ own: String?) -> PictureHeading {
     guard let own else { return self }
     var heading = own.isEmpty ? PictureHeading(title: "") : self
-    (heading.title, heading.name) = (own, own.isEmpty ? "Diagram of a Raft run" : own)
+    heading.title = own
+    heading.name = own.isEmpty ? "Diagram of a Raft run" : own
     return heading
   }
 

@@ -106,7 +106,8 @@ extension SelectedEvent {
     logAfter = log
     let keepsSnapshot = event.observedLog.map { $0.base.index == previous?.snapshotEnd } ?? !event.isStart
     snapshotEnd = log.snapshotIndex.value ?? (keepsSnapshot ? previous?.snapshotEnd : nil)
-    (announcedBefore, announced) = (previous?.announced, event.kind == .start ? nil : previous?.announced)
+    announcedBefore = previous?.announced
+    announced = event.kind == .start ? nil : previous?.announced
     if case .messageSent(let message) = event.kind, let index = Statement.sent(message).commitIndex {
       announced = max(index, announced ?? index)
     }

@@ -53,9 +53,11 @@ struct StateCuts {
       steps[a].time.flatMap { a in steps[b].time.map { $0.nanoseconds &- a.nanoseconds } }
     }
     var cuts: [(place: Int, rank: Int)] = []
-    var (earlier, shown) = (standing(path.initial), standing(path.initial))
+    var earlier = standing(path.initial)
+    var shown = standing(path.initial)
     for (i, step) in steps.enumerated() {
-      let (part, now) = (step.step.mark, standing(step.servers))
+      let part = step.step.mark
+      let now = standing(step.servers)
       let cited = !step.violated.isEmpty ? 100 : part == .cause ? 90 : part == .proof ? 80 : nil
       guard cited != nil || now != shown else { continue }
       let changed = now.indices.filter { now[$0] != shown[$0] }
@@ -110,7 +112,9 @@ struct StateCuts {
     // A reader compares the state after the cause or the violation with the one before it.
     if next.step.mark == .cause || !next.violated.isEmpty { return 70 }
     guard let row = step.row else { return nil }
-    let (before, now, later) = (shown[row], step.servers[row], next.servers[row])
+    let before = shown[row]
+    let now = step.servers[row]
+    let later = next.servers[row]
     // Merging would hide a new role or term that the next step replaces.
     let isOverwritten = [StateColumn.role, .term].contains {
       now.hasChanged($0, since: before) && later.text($0) != now.text($0)

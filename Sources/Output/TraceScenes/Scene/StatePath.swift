@@ -47,7 +47,8 @@ package struct StatePath {
     let drawn = Set(selection.events.map(\.ordinal))
     let ids = (selection.events + selection.background.filter(\.isAdmitted)).map(\.event.server).uniqued
       .sorted { a, b in
-        let (left, right) = (labels.name(a), labels.name(b))
+        let left = labels.name(a)
+        let right = labels.name(b)
         return left == right ? a < b : NaturalOrder.isBefore(left, right)
       }
     let rows = Dictionary(uniqueKeysWithValues: zip(ids, 0...))
@@ -106,7 +107,10 @@ package struct StatePath {
     // The rows whose latest condition is a piece of a longer fault, whose end is therefore no recovery.
     var pieces: Set<Int> = []
     func reach(_ time: Int64?) {
-      if !hasBegun, steps.isEmpty, time ?? .min >= selection.begin { (initial, hasBegun) = (servers, true) }
+      if !hasBegun, steps.isEmpty, time ?? .min >= selection.begin {
+        initial = servers
+        hasBegun = true
+      }
     }
     /// Applies the changes before an event or at it, with a step for each that no event states.
     func apply(at index: Int, isAtRow: Bool) {

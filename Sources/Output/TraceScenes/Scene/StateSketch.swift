@@ -62,7 +62,9 @@ extension StateSketch {
 
 extension StateSketch.Server {
   mutating func show(_ state: ShownState, log: ShownLog, labels: EventLabels) {
-    (role, term, commitIndex) = (DrawnRole(state), state.term, state.commitIndex)
+    role = DrawnRole(state)
+    term = state.term
+    commitIndex = state.commitIndex
     // Without a term, the table tells candidates apart no more than the timeline does.
     if hasTermInRole, role == .campaigning || role == .role(.preCandidate) { role = .role(.candidate) }
     vote = state.votedFor.map { vote in vote.map { labels.name($0, limit: 12) } }

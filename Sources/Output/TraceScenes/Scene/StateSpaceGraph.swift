@@ -105,10 +105,13 @@ package struct StateSpaceGraph<System: TransitionSystem> {
     var lines: [String] = []
     for i in states.indices.dropFirst() {
       lines.append("\(i). \(words(path.steps[i - 1].action))")
-      let (group, previous) = (census.pathGroups[i], graph.nodes[graph.nodes.count - 1].state)
+      let group = census.pathGroups[i]
+      let previous = graph.nodes[graph.nodes.count - 1].state
       var node = FoldedGraph.Node(state: fold.project(sketch(states[i])), before: previous, isOnPath: true)
       if i == states.count - 1 {
-        (node.state, node.before, node.finding) = (sketch(states[i]), sketch(states[i - 1]), finding)
+        node.state = sketch(states[i])
+        node.before = sketch(states[i - 1])
+        node.finding = finding
       } else if node.state == previous, group == census.pathGroups[i - 1] {
         continue
       } else {

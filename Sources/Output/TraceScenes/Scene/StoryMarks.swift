@@ -130,7 +130,8 @@ package struct StoryMarks: Sendable {
           statements: mark(at: position)?.statements ?? [])
       }
     }
-    (all, places) = ([], [:])
+    all = []
+    places = [:]
     for mark in marks { add(mark) }
   }
 
@@ -192,7 +193,9 @@ package struct StoryMarks: Sendable {
   }
 
   private mutating func describe(_ behavior: DrawnBehavior) {
-    (group, property, hasNoServers) = (behavior.group, behavior.violatedRule, behavior.source.hasNoServers)
+    group = behavior.group
+    property = behavior.violatedRule
+    hasNoServers = behavior.source.hasNoServers
     if behavior.isTitledByFailure {
       headline = behavior.headline
     } else if inconclusiveReason == nil {

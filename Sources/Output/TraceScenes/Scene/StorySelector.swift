@@ -274,7 +274,8 @@ package struct StorySelector {
     }
     selection.isExhaustive = extent == .all
     selection.background = pooled.background(besides: kept).map(marks.withoutMisstatedLog)
-    (selection.conditions, selection.isFromLogs) = (conditions, isFromLogs)
+    selection.conditions = conditions
+    selection.isFromLogs = isFromLogs
     selection.end = filter.to != nil || filter.key != nil ? .min : filter.period?.until?.nanoseconds ?? .max
     guard picture == .stateGraph else { return selection }
     selection.preceding = pooled.latest(before: kept).map(marks.withoutMisstatedLog)

@@ -29,7 +29,7 @@ extension SequenceScript {
     let timely = requests.filter { request in
       // An arrow would have a server send after it has crashed or left the term.
       let sender = values[request.sender] ?? ServerValues()
-      return sender.role != .down && sender.term ?? request.term <= request.term
+      return sender.role != .down && sender.term.mayBeAtMost(request.term)
         && !(hasVote && request.content == .vote)
     }
     if !timely.isEmpty { inferred[place] = timely }

@@ -121,7 +121,8 @@ package struct SequenceWords {
   }
 
   private func action(_ selected: SelectedEvent) -> String {
-    let (event, term) = (selected.event, labels.suffix(selected.after.term.exact))
+    let event = selected.event
+    let term = labels.suffix(selected.after.term.exact)
     if selected.isRemoval { return labels.label(selected) }
     switch event.kind {
     case .start:

@@ -38,7 +38,9 @@ package struct TimelineClock {
   private var states: [SourcePosition: Int64] = [:]
 
   package init(_ behavior: DrawnBehavior) {
-    (scale, lanes, shifts) = (.states, [:], [:])
+    scale = .states
+    lanes = [:]
+    shifts = [:]
     for step in behavior.steps { states[step.state.position] = Int64(step.state.number) }
     range = (states.values.min() ?? 0)...(states.values.max() ?? 0) + 1
   }
@@ -127,7 +129,8 @@ package struct TimelineClock {
   /// Sets the range of times; a further line widens it unless its timestamp is a stray one.
   private mutating func cover(_ lines: [SourcePosition], until end: WallTime?) {
     let all = stretches.values.joined().flatMap { [$0.from, $0.to] }
-    var (first, last) = (all.min() ?? 0, all.max() ?? 0)
+    var first = all.min() ?? 0
+    var last = all.max() ?? 0
     let further = lines.filter { replacements[$0] == nil }.compactMap { line in
       line.time.map { $0.nanoseconds &+ (owners[line.file].map(shift) ?? 0) }
     }
@@ -135,7 +138,8 @@ package struct TimelineClock {
       // `StrayTimes` needs three distinct times, so the nearer end of the range is given a neighbour.
       let times = time < first ? [time, first, first &+ 1] : [last &- 1, last, time]
       if StrayTimes.places(in: times.map(WallTime.init(position:))).isEmpty {
-        (first, last) = (min(first, time), max(last, time))
+        first = min(first, time)
+        last = max(last, time)
       }
     }
     range = first...last

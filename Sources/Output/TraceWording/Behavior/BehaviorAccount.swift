@@ -22,16 +22,19 @@ package struct BehaviorAccount {
     let diagnosis = context.diagnosis(of: report)
     let leading = ReportedViolation.leading(in: report, diagnosis)
     violation =
-      leading?.group ?? group == group
+      (leading?.group).mayEqual(group)
       ? leading : ReportedViolation.all(in: report).first { $0.group == group }
     guard let behavior = context.symbols.run.behaviors[group] else { return nil }
-    (self.group, self.report, self.context) = (group, report, context)
+    self.group = group
+    self.report = report
+    self.context = context
     let story =
       (behaviors.count == 1 ? diagnosis.behaviorStory : nil) ?? BehaviorStory(behavior, report: report)
     let needsValues = !(report.verdict == .violates && story.namesCause)
     var words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
     if needsValues { words.detail = .values }
-    (self.story, self.words) = (story, words)
+    self.story = story
+    self.words = words
     told = Story(of: behavior, story, report)
   }
 
@@ -287,7 +290,7 @@ package struct BehaviorAccount {
 extension ReportContext {
   /// The behaviors in the order of their groups; none if the input is to be reported as a test or a cluster.
   var behaviors: [(key: GroupID, value: CheckedBehavior)] {
-    guard symbols.run.kind ?? .model == .model else { return [] }
+    guard symbols.run.kind.mayEqual(.model) else { return [] }
     return symbols.run.behaviors.filter { !$0.value.states.isEmpty || !$0.value.missingParts.isEmpty }
       .sorted { $0.key < $1.key }
   }

@@ -109,7 +109,7 @@ extension BehaviorSentences {
     let neverLeads =
       behavior.origin != .excerpt && behavior.droppedStates == 0 && gaps == nil
       && behavior.states.allSatisfy {
-        $0.servers.allSatisfy { $0.observation.role.value ?? .leader != .leader }
+        $0.servers.allSatisfy { $0.observation.role.value.isKnownToDiffer(from: .leader) }
       }
     let absence = neverLeads ? "No server ever leads." : "No server leads in state \(last.number)."
     let candidates = last.servers.filter { $0.observation.role == .known(.candidate) }.map { server in

@@ -15,8 +15,10 @@ package struct BehaviorSentences {
   private let offsets: [Int: Int]
 
   package init(_ behavior: CheckedBehavior, sentences: Sentences) {
-    (self.behavior, self.sentences) = (behavior, sentences)
-    (rates, resemblesRaft) = (ChangeRates(behavior), behavior.resemblesRaft)
+    self.behavior = behavior
+    self.sentences = sentences
+    rates = ChangeRates(behavior)
+    resemblesRaft = behavior.resemblesRaft
     configurationEntries = behavior.configurationEntries
     offsets = Dictionary(zip(behavior.states.map(\.number), 0...)) { first, _ in first }
     hasSeveralDefinitions = Set(behavior.states.dropFirst().compactMap { $0.action?.line }).count > 1

@@ -8,10 +8,12 @@ struct DifferenceWords {
 
   /// The differences in the given order, as many as fit, and the number of the rest.
   func text(_ differences: [StateDifference]) -> String {
-    var (shown, length) = ([String](), 0)
+    var shown = [String]()
+    var length = 0
     var rest = Self.groups(differences)[...]
     while let group = rest.first {
-      let (path, changes) = (Self.path(of: group), changes(of: group))
+      let path = Self.path(of: group)
+      let changes = changes(of: group)
       // The values have been masked already. After `token:`, the outputs would take a server or a sign for a secret.
       let isTakenForSecret = changes.hasPrefix(":") && SecretMask.masked(path + changes) != path + changes
       let text = path + changes.dropFirst(isTakenForSecret ? 1 : 0)
@@ -62,7 +64,8 @@ struct DifferenceWords {
   private func changes(of group: [StateDifference]) -> String {
     guard group[0].kind == .value else {
       let elements = group.filter { $0.added != nil } + group.filter { $0.added == nil }
-      var (texts, length) = ([String](), 0)
+      var texts = [String]()
+      var length = 0
       for text in elements.lazy.map(element) {
         length += text.count + 2
         guard texts.isEmpty || length <= lengthMaximum else { break }

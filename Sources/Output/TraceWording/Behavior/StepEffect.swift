@@ -7,7 +7,10 @@ struct StepEffect {
     let verb: String
     let rest: String
 
-    init(_ verb: String, _ rest: String = "") { (self.verb, self.rest) = (verb, rest) }
+    init(_ verb: String, _ rest: String = "") {
+      self.verb = verb
+      self.rest = rest
+    }
 
     func text(isSingular: Bool) -> String {
       verb + (isSingular ? "s" : "") + (rest.isEmpty ? "" : " \(rest)")
@@ -26,7 +29,9 @@ struct StepEffect {
     sentences: Sentences
   ) {
     self.configurationEntries = configurationEntries
-    (self.before, self.after, self.sentences) = (before, after, sentences)
+    self.before = before
+    self.after = after
+    self.sentences = sentences
     let ids = (after.servers.map(\.id) + after.events.map(\.server)).uniqued
     // An atomic election is told from its winner.
     let leaders = ids.filter { after[$0]?.observation.role == .known(.leader) }
@@ -136,9 +141,12 @@ struct StepEffect {
   }
 
   private func restart(_ old: BehaviorState.Server, _ new: BehaviorState.Server) -> [Deed] {
-    let (was, now) = (old.observation, new.observation)
+    let was = old.observation
+    let now = new.observation
     var lost: [String] = []
-    if let term = was.currentTerm.value, now.currentTerm.value ?? term < term { lost.append("term \(term)") }
+    if let term = was.currentTerm.value, now.currentTerm.value.isKnownBelow(term) {
+      lost.append("term \(term)")
+    }
     if case .known(let candidate?) = was.votedFor, now.votedFor == .known(nil) {
       lost.append("the vote for \(sentences.name(candidate, from: new.id))")
     }
@@ -151,7 +159,9 @@ struct StepEffect {
   private func election(_ old: BehaviorState.Server, _ new: BehaviorState.Server, _ received: Message?)
     -> [Deed]
   {
-    let (was, now, id) = (old.observation, new.observation, new.id)
+    let was = old.observation
+    let now = new.observation
+    let id = new.id
     let isNewTerm = was.currentTerm != now.currentTerm
     var deeds: [Deed] = []
     let staysLeader = isNewTerm && was.role == .known(.leader) && now.role == was.role && !isElectedAgain(new)
@@ -166,7 +176,7 @@ struct StepEffect {
       deeds.append(Deed("forget", "the vote for \(sentences.name(candidate, from: id))"))
     }
     if deeds.isEmpty, isNewTerm, let term = now.currentTerm.value {
-      deeds.append(Deed(was.currentTerm.value ?? term > term ? "return" : "move", "to term \(term)"))
+      deeds.append(Deed(was.currentTerm.value.isKnownAbove(term) ? "return" : "move", "to term \(term)"))
     }
     if staysLeader { deeds.append(Deed("stay", "leader")) }
     let carried = (new.volatile?.votesGranted.value ?? []).filter {
@@ -206,13 +216,15 @@ struct StepEffect {
   }
 
   private func log(_ old: BehaviorState.Server, _ new: BehaviorState.Server) -> [Deed] {
-    let (was, now) = (old.observation, new.observation)
+    let was = old.observation
+    let now = new.observation
     var deeds: [Deed] = []
     if was.snapshotIndex != now.snapshotIndex, let index = now.snapshotIndex.value, index > .zero {
       deeds.append(Deed("store", "a snapshot up to entry \(index)"))
     }
     if let earlier = old.log, let later = new.log, earlier != later {
-      let (had, has) = (Set(earlier), Set(later))
+      let had = Set(earlier)
+      let has = Set(later)
       let removed = earlier.filter { !has.contains($0) && $0.index > now.snapshotIndex.value ?? .zero }
       deeds += [deed("remove", removed), deed("append", later.filter { !had.contains($0) })].compactMap { $0 }
     }

@@ -99,7 +99,8 @@ struct CauseSentence {
   private func filled(_ template: String) -> String {
     let isNamedByAddress =
       cause.says.contains("{subject}") && subjects.contains { words.name($0) == address.map(words.quotation) }
-    var (subject, reporter) = (words.names(subjects), words.names(reporters))
+    var subject = words.names(subjects)
+    var reporter = words.names(reporters)
     var template = isPlural(subjects) ? template.replacing("host name of", with: "host names of") : template
     if isMutual {
       template = template.replacing("between {reporter} and {subject}", with: "between {reporter}")

@@ -9,14 +9,17 @@ extension Claim {
   /// - Parameter parties: the subjects, if the clause stands for several claims that differ only in them.
   package func clause(_ words: StatisticsSentences, about parties: [Party]? = nil) -> String {
     let subjects = parties ?? says.subjects
-    let (who, others) = (words.names(subjects), words.names(says.others))
-    let (probably, isPlural) = (isGuess ? "probably " : "", subjects.count > 1)
+    let who = words.names(subjects)
+    let others = words.names(says.others)
+    let probably = isGuess ? "probably " : ""
+    let isPlural = subjects.count > 1
     let be = (isCurrent ? (isPlural ? "are " : "is ") : (isPlural ? "were " : "was ")) + probably
     /// A verb in the claim's tense and number.
     func verb(_ singular: String, _ plural: String, _ past: String) -> String {
       probably + (isCurrent ? (isPlural ? plural : singular) : past)
     }
-    let (has, cannot) = (verb("has", "have", "had"), verb("cannot", "cannot", "could not"))
+    let has = verb("has", "have", "had")
+    let cannot = verb("cannot", "cannot", "could not")
     let term = says.term.map { " term \($0)" } ?? ""
 
     switch kind {
@@ -50,7 +53,8 @@ extension Claim {
       let length = (fact as? ClusterHistory.Outage)?.briefLength(words) ?? "unknown"
       return "the time without a leader before the election of \(who) was \(length)"
     case .termRose:
-      let (count, last) = (says.count ?? 0, says.term?.rawValue ?? 0)
+      let count = says.count ?? 0
+      let last = says.term?.rawValue ?? 0
       return "the term rose from \(last &- UInt64(count)) to \(last)"
         + (period(words).map { ", \($0)" } ?? "")
         + ". The logs omit most of these \(words.count(count, "election"))"
@@ -72,13 +76,15 @@ extension Claim {
         + (says.count.map { ", which leaves it no majority of the \($0) voters" } ?? "")
     case .hasLeader: return "\(who) \(has) a leader"
     case .lacksEntries:
-      let (count, last) = (says.count ?? 0, says.term?.rawValue ?? 0)
+      let count = says.count ?? 0
+      let last = says.term?.rawValue ?? 0
       return "\(who) asked for votes in\(term) with a last entry of term \(last &- UInt64(count)), "
         + "so it has had no working leader for about \(words.count(count, "term"))"
     case .lacksLeader: return "\(who) \(has) no leader"
     case .noLeader: return "the cluster \(probably)has no leader"
     case .noQuorum:
-      let (voters, left) = (says.count ?? 0, (says.count ?? 0) - says.subjects.count)
+      let voters = says.count ?? 0
+      let left = (says.count ?? 0) - says.subjects.count
       return
         "the cluster \(probably)\(isCurrent ? "has" : "had") no quorum, with at most \(left) of \(voters) voters"
     case .bareMajority:

@@ -47,7 +47,8 @@ extension ClusterAccount {
     let all = own + otherCauses.filter { !linkErrors.contains($0) }.map { IncidentSentences($0, words) }
     let warned = warnings.withoutIncidents.uniqued(by: \.kind)
     let deciding = all.compactMap { $0.decidingLine?.position } + warned.compactMap(\.facts[0].mainLine)
-    var (advice, quoted): (Set<String>, Set<Cause?>) = ([], [nil])
+    var advice: Set<String> = []
+    var quoted: Set<Cause?> = [nil]
     var findings = all.enumerated().map { i, says in
       let incident = says.incident
       let isLeaderless = incident.cause?.effect == .noLeader && incident.impact == .noLeader

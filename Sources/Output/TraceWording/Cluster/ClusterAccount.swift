@@ -92,7 +92,8 @@ package struct ClusterAccount {
 
   private init(_ course: ClusterCourse, context: ReportContext) {
     self.course = course
-    let (open, words) = (course.open, StatisticsSentences(context))
+    let open = course.open
+    let words = StatisticsSentences(context)
     let isPaste = open.isPaste && context.symbols.hasServerLogs
     paste = isPaste ? course.group.situation?.paste : nil
     let logs = course.clusters.flatMap(\.logs)
@@ -102,8 +103,10 @@ package struct ClusterAccount {
       isBrief: isPaste || open.isRecent(begin, within: Thresholds.pause), isSample: isPaste)
     hasAges = !times.isBrief
     end = logs.max { $0.during.end < $1.during.end }?.lines.last?.time.map(times.full)
-    (current, warnings) = (course.incidentsToExplain, course.warningsToExplain)
-    (minorWarnings, errors) = (open.minorWarnings, open.errors)
+    current = course.incidentsToExplain
+    warnings = course.warningsToExplain
+    minorWarnings = open.minorWarnings
+    errors = open.errors
 
     var text = StateParagraph(course, words, times)
     let past = PastEvents(course, words, times, besides: current)
@@ -118,8 +121,10 @@ package struct ClusterAccount {
       let hasSeveralLogs = context.inputs.count > 1 || Set(logs.map(\.lines.first?.file)).count > 1
       if let end, !isPaste { rowsTitle = "At the end of the \(hasSeveralLogs ? "logs" : "log"), \(end):" }
     }
-    (claims, stated) = (text.claims, text.stated)
-    (sentence, remarks) = (text.sentences.first ?? "", Array(text.sentences.dropFirst()))
+    claims = text.claims
+    stated = text.stated
+    sentence = text.sentences.first ?? ""
+    remarks = Array(text.sentences.dropFirst())
   }
 
   /// What the first line says if the cluster is split, has left writes behind, or does not work when the logs end.

@@ -9,7 +9,8 @@ package struct IncidentSentences {
   let words: StatisticsSentences
 
   package init(_ incident: Incident, _ words: StatisticsSentences) {
-    (self.incident, self.words) = (incident, words)
+    self.incident = incident
+    self.words = words
   }
 
   // MARK: - The cause
@@ -26,7 +27,8 @@ package struct IncidentSentences {
     }
     let voters = incident.missingVoters
     let others = voters.filter { !incident.culprits.contains($0.party) }
-    let (names, isOne) = (words.names(others.map(\.party)), Set(others.map(\.party)).count == 1)
+    let names = words.names(others.map(\.party))
+    let isOne = Set(others.map(\.party)).count == 1
     let begin = voters.first { incident.culprits.contains($0.party) }?.fault.during.begin ?? .distantPast
     var sentences = [statement.opening + "."] + statement.remarks + repetition.asList
     if statement.cause.isEndOfProcess, !others.isEmpty,
@@ -155,7 +157,8 @@ package struct IncidentSentences {
   /// What happened to the cluster, as a clause; nil if the logs show no effect.
   var effect: String? {
     if let effectOnData { return effectOnData }
-    let (effects, victims) = (incident.effects, incident.victims)
+    let effects = incident.effects
+    let victims = incident.victims
     guard let claim = effects.first(where: { $0.isGuess == incident.isEffectGuess }) ?? effects.first else {
       return nil
     }

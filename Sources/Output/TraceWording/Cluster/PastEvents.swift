@@ -36,7 +36,9 @@ struct PastEvents {
   private(set) var justBefore: String?
 
   init(_ course: ClusterCourse, _ words: StatisticsSentences, _ times: TimeWords, besides shown: [Incident]) {
-    (self.course, self.words, self.times) = (course, words, times)
+    self.course = course
+    self.words = words
+    self.times = times
     let changes = course.clusters.flatMap { $0.situation?.plannedChanges ?? [] }
     let stops = course.ledger.all(.allStopped).filter { course.bounds.overlaps($0.lines) }
     let all = course.open.pastIncidents.filter { incident in
@@ -92,7 +94,7 @@ struct PastEvents {
   /// The latest of several events, which stands for all.
   private func folded(_ latest: Event, count: Int, since first: WallTime?, others: [Party] = []) -> Event {
     guard count > 1 else { return latest }
-    let isPartial = course.clusters.contains { $0.ledger?.omittedCount ?? 0 > 0 }
+    let isPartial = course.clusters.contains { ($0.ledger?.omittedCount).isKnownAbove(0) }
     let often = (isPartial ? "at least " : "") + Numerals.times(count)
     let untilLatest = TimeWords(clock: times.clock, end: latest.time, isSample: times.isSample)
     let span = untilLatest.span(since: first).map { " in \($0)" } ?? ""
@@ -114,7 +116,8 @@ struct PastEvents {
 
   private func incidents(_ incidents: [Incident]) -> [Event] {
     incidents.grouped { [$0.cause?.name, $0.impact.rawValue] }.flatMap { alike -> [Event] in
-      let (latest, parties) = (alike[alike.count - 1], alike.flatMap(\.victims).uniqued)
+      let latest = alike[alike.count - 1]
+      let parties = alike.flatMap(\.victims).uniqued
       let others = parties.filter { !latest.victims.contains($0) }
       guard others.isEmpty || alike.count >= Thresholds.repetitions else { return alike.map(event) }
       return [folded(event(latest), count: alike.count, since: alike[0].interval.begin, others: others)]
@@ -142,7 +145,8 @@ struct PastEvents {
     }
     return rounds.grouped { Set($0.flatMap(\.victims)) }.map { alike in
       let round = alike[alike.count - 1]
-      let (servers, begin) = (round.flatMap(\.victims).uniqued, alike[0][0].interval.begin)
+      let servers = round.flatMap(\.victims).uniqued
+      let begin = alike[0][0].interval.begin
       var latest = event(round[round.count - 1])
       guard servers.count > 1, round.count > 1 else {
         if servers.count == 1,
@@ -232,7 +236,8 @@ struct PastEvents {
     course.open.pastWarnings.grouped(inOrderBy: \.kind).compactMap { alike in
       let latest = alike.max { $0.evidence.latest ?? .distantPast < $1.evidence.latest ?? .distantPast }
       guard let warning = latest else { return nil }
-      let (time, category) = (warning.evidence.latest, warning.kind.category)
+      let time = warning.evidence.latest
+      let category = warning.kind.category
       // The incidents at that time say which servers were lost or removed, and why.
       if [.leaderChurn, .leaderCrashes, .notAMember, .noQuorum].contains(warning.kind),
         course.open.pastIncidents.contains(where: { $0.isNear(time) })
@@ -250,9 +255,10 @@ struct PastEvents {
 
   private func sentence(ofChange fact: any Fact) -> String {
     guard let end = fact as? ClusterHistory.LeadershipEnd, let next = end.successor?.leader,
-      next != end.server, end.reason == .transfer, !end.isGuess, end.transferee ?? next == next
+      next != end.server, end.reason == .transfer, !end.isGuess, end.transferee.mayEqual(next)
     else { return words.sentence(fact) }
-    let (old, new) = (words.name(Party.server(end.server)), words.name(Party.server(next)))
+    let old = words.name(Party.server(end.server))
+    let new = words.name(Party.server(next))
     return "\(old) transferred its leadership to \(new)."
   }
 
@@ -276,7 +282,8 @@ struct PastEvents {
     let all: [(fact: any Fact, reason: ClusterHistory.EndReason?)] =
       ends.map { ($0, $0.reason) } + unplaced.map { ($0, $0.reason) }
     let facts = all.filter { fact, _ in
-      let (time, leader) = (fact.datingLines.latest, fact.subject.map(Party.server))
+      let time = fact.datingLines.latest
+      let leader = fact.subject.map(Party.server)
       let isInOutage = events.contains { event in
         guard
           event.impact == .noLeader

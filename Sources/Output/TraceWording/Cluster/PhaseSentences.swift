@@ -34,7 +34,10 @@ package struct PhaseSentences {
   private let phase: Phase
   private let words: StatisticsSentences
 
-  package init(_ phase: Phase, _ words: StatisticsSentences) { (self.phase, self.words) = (phase, words) }
+  package init(_ phase: Phase, _ words: StatisticsSentences) {
+    self.phase = phase
+    self.words = words
+  }
 
   /// The time of day at which it began; empty without timestamps.
   package var time: String {

@@ -34,7 +34,8 @@ struct ServerRows {
       return []
     }
     return entries.grouped { [$0.condition, $0.reason, times.span(since: $0.since)] }.map { alike in
-      let (first, names) = (alike[0], alike.map { name($0.party) }.sorted(by: NaturalOrder.isBefore))
+      let first = alike[0]
+      let names = alike.map { name($0.party) }.sorted(by: NaturalOrder.isBefore)
       let bound =
         first.isNoticedLate && course.open.isRecent(first.since, within: Thresholds.retry) ? "over " : ""
       return ClusterAccount.Row(

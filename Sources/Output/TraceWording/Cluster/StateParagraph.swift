@@ -31,8 +31,11 @@ struct StateParagraph {
   private let times: TimeWords
 
   init(_ course: ClusterCourse, _ words: StatisticsSentences, _ times: TimeWords) {
-    (self.course, phase, ledger) = (course, course.phase, course.ledger)
-    (self.words, self.times) = (words, times)
+    self.course = course
+    phase = course.phase
+    ledger = course.ledger
+    self.words = words
+    self.times = times
   }
 
   private var group: StatisticsReport.Group { course.group }
@@ -207,7 +210,8 @@ struct StateParagraph {
       if ledger.current(.noQuorum).first?.says.count != 1 || open.incidents.isEmpty { say(claim) }
       return []
     }
-    let (voters, missing) = (incident.missingVoters, incident.missingVoters.map(\.party).uniqued)
+    let voters = incident.missingVoters
+    let missing = incident.missingVoters.map(\.party).uniqued
     let covered =
       [incident] + open.incidents.filter { !$0.culprits.isEmpty && $0.culprits.allSatisfy(missing.contains) }
     let isOneCause = missing.allSatisfy(incident.culprits.contains)
@@ -222,7 +226,8 @@ struct StateParagraph {
     // A leader may stay in office for some time after it has lost its quorum.
     let steppedDown = ledger.all(.leadershipEnded).last?.during.begin ?? .distantPast
     let isLeaderless = claim.kind == .noLeader && steppedDown <= claim.during.begin + Thresholds.present
-    let (probably, lacking) = (claim.isGuess ? "probably " : "", isLeaderless ? "leader" : "quorum")
+    let probably = claim.isGuess ? "probably " : ""
+    let lacking = isLeaderless ? "leader" : "quorum"
     let effect =
       isDated
       ? "The cluster has \(probably)had no \(lacking) since \(times.moment(claim.during.begin))"
@@ -261,7 +266,8 @@ struct StateParagraph {
   }
 
   private mutating func say(_ warning: ClusterWarning) {
-    let (symbols, text) = (words.sentences.symbols, warning.sentence(words))
+    let symbols = words.sentences.symbols
+    let text = warning.sentence(words)
     let needsGroup = course.groups.count > 1 && !symbols.isUnnamed(warning.group)
     let name = words.sentences.name(symbols.source(of: warning.group))
     let count = (open.warnings + open.pastWarnings).count {
@@ -372,7 +378,8 @@ struct StateParagraph {
       guard let claim = other.ledger?.current(.leads, .lacksLeader).first else { continue }
       // A system may give one server another ID in each of its groups.
       let symbols = words.sentences.symbols
-      let (own, theirs) = (symbols.source(of: group.group), symbols.source(of: other.group))
+      let own = symbols.source(of: group.group)
+      let theirs = symbols.source(of: other.group)
       let place =
         own == theirs || symbols.isUnnamed(theirs)
         ? "another cluster" : "group “\(words.sentences.name(theirs))”"
@@ -481,7 +488,8 @@ struct StateParagraph {
 
   /// A dead server logs nothing, so the absence of incidents says little about these servers.
   private mutating func addMissingLogs() {
-    let (symbols, logs) = (words.sentences.symbols, group.logs)
+    let symbols = words.sentences.symbols
+    let logs = group.logs
     let missing = group.history.servers.filter { server in
       server.files.isEmpty && server.state != .removed && !symbols.isDoubtful(server.id)
         && !symbols.run.lifetimes.formerServers.contains(server.id)
@@ -507,7 +515,8 @@ struct StateParagraph {
     let early = ledger.logsThatEndEarly(group.history)
     guard let last = early.map(\.during.end).max(), let span = times.span(since: last, isSpelledOut: true)
     else { return }
-    let (who, isOne) = (words.names(early.compactMap(\.subject)), early.count == 1)
+    let who = words.names(early.compactMap(\.subject))
+    let isOne = early.count == 1
     say("\(who) logged nothing in the last \(span), so \(isOne ? "its" : "their") state is unknown.", early)
   }
 }

@@ -9,7 +9,8 @@ extension ElectionAttempts: WordedFact {
 
 extension CandidateActivity: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, started) = (words.name(server), words.count(elections, "election"))
+    let name = words.name(server)
+    let started = words.count(elections, "election")
     let rounds = words.count(preVoteRounds, "pre-vote round")
     let won = wins == 0 ? "none" : words.grouped(wins)
     let rejected = rejections > 0 ? " It received \(words.count(rejections, "rejection"))." : ""
@@ -57,7 +58,8 @@ extension ElectionWins: WordedFact {
 
 extension FailedCampaign: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, inTerm) = (words.name(server), "in \(words.term(term))")
+    let name = words.name(server)
+    let inTerm = "in \(words.term(term))"
     let what =
       switch (isPreVote, isOpen) {
       case (true, false): "\(name) lost \(words.count(repetitions ?? 1, "pre-vote round")) \(inTerm)"
@@ -90,7 +92,7 @@ extension FailedCampaign: WordedFact {
     case .leaderKnown:
       // A rejection does not say which of the rounds of a term it answers.
       return
-        "\(repetitions ?? 1 > 1 ? "at least one" : "it") was rejected by \(them), which still had a leader"
+        "\(repetitions.isKnownAbove(1) ? "at least one" : "it") was rejected by \(them), which still had a leader"
     case .notInConfiguration: return "it is not a voter in its own configuration"
     case .superseded:
       return others.isEmpty ? "a higher term began" : "it heard from \(them) in the same or a higher term"

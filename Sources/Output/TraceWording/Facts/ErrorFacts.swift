@@ -7,10 +7,11 @@ extension Recovery: WordedFact {
 
 extension Precursor: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, ending) = (words.name(problem.server), words.ending(with: problem.detail))
+    let name = words.name(problem.server)
+    let ending = words.ending(with: problem.detail)
     guard problem.trouble != .panic else { return "\(name) had panicked\(ending)" }
     let when =
-      distance ?? .zero == .zero
+      distance.mayEqual(.zero)
       ? "Until that leader change" : "\(words.duration(distance ?? .zero)) before that leader change"
     return
       "\(when), \(name) \(problem.complaint(words))\(problem.length(words).map { " (\($0))" } ?? "")\(ending)"
@@ -32,7 +33,7 @@ extension ReportedProblem: WordedFact {
   }
 
   func length(_ words: StatisticsSentences) -> String? {
-    longest.map { "\(reports ?? 1 > 1 ? "up to " : "")\(words.duration($0))" }
+    longest.map { "\(reports.isKnownAbove(1) ? "up to " : "")\(words.duration($0))" }
   }
 
   /// What the server reported, in the past tense, to follow its name.

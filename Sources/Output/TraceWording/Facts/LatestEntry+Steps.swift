@@ -4,7 +4,8 @@ import TraceFormat
 extension LatestEntry {
   /// The entry, the followers that acknowledged it, and the others.
   func steps(_ words: StatisticsSentences) -> [RunStory.Step] {
-    let (who, places) = (words.name(leader), LinePlaces(words.sentences.symbols))
+    let who = words.name(leader)
+    let places = LinePlaces(words.sentences.symbols)
     let origin = entryTerm.map { $0 == term ? "" : " (term \($0))" } ?? ""
     let announced = commit.map { ", and its leaderCommit reached \($0)" } ?? ""
     let entry = RunStory.Step(

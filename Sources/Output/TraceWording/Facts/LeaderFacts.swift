@@ -23,7 +23,8 @@ extension ClusterHistory.EndReason {
 extension Failover: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     guard let successor = end.successor else { return end.sentence(words) }
-    let (old, new) = (words.name(server), words.name(successor.leader))
+    let old = words.name(server)
+    let new = words.name(successor.leader)
     let term = successor.term.map { " in term \($0)" } ?? ""
     let change =
       switch ([.silent, .stalled, .quorumLost].contains(end.reason), old == new) {

@@ -9,7 +9,8 @@ extension Isolation: WordedFact {
 
 extension MessageFlow: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, other) = (words.name(server), words.name(destination))
+    let name = words.name(server)
+    let other = words.name(destination)
     guard let arrived else { return "The logs do not show whether \(name) can reach \(other)." }
     return arrived > 0
       ? "Messages from \(name) reached \(other) \(words.times(arrived))."
@@ -19,7 +20,8 @@ extension MessageFlow: WordedFact {
 
 extension ProblemWithAllPeers: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, times) = (words.name(server), count > 1 ? " (\(words.times(count)))" : "")
+    let name = words.name(server)
+    let times = count > 1 ? " (\(words.times(count)))" : ""
     let deed = trouble == .lateHeartbeat ? "sent late heartbeats to" : "lost contact with"
     let report = "\(name) \(deed) all its peers at the same time\(times)."
     return "\(report) Unless they all stopped, the fault is in its own host or link."

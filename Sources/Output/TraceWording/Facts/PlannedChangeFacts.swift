@@ -3,7 +3,8 @@ import TraceFormat
 
 extension PlannedChange: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (who, isOne) = (words.names(servers), words.distinctNames(servers).count == 1)
+    let who = words.names(servers)
+    let isOne = words.distinctNames(servers).count == 1
     let was = isOne ? "was" : "were"
     switch kind {
     case .addition: return "\(who) \(was) added as \(isOne ? "a voter" : "voters")."

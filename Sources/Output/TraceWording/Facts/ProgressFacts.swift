@@ -4,10 +4,10 @@ import TraceFormat
 extension ProgressFailure: WordedFact {
   /// A clause that names the server and what it did not do.
   package func headline(_ words: StatisticsSentences) -> String {
-    let (who, other) = (words.name(server), peer.map(words.name) ?? "its followers")
-    let (all, doNot) = (
-      waiting.count > 1 ? words.few(waiting) : who, waiting.count > 1 ? "do not" : "does not"
-    )
+    let who = words.name(server)
+    let other = peer.map(words.name) ?? "its followers"
+    let all = waiting.count > 1 ? words.few(waiting) : who
+    let doNot = waiting.count > 1 ? "do not" : "does not"
     return switch kind {
     case .noLeaderElected:
       isProbable ? "the cluster has no leader" : "the cluster has no leader, and its elections keep failing"
@@ -43,10 +43,13 @@ extension ProgressFailure: WordedFact {
   }
 
   func worded(_ words: StatisticsSentences) -> String {
-    let (who, other) = (words.name(server), peer.map(words.name) ?? "any follower")
+    let who = words.name(server)
+    let other = peer.map(words.name) ?? "any follower"
     let length = duration.map { words.duration($0) }
-    let (span, during) = (length.map { " in \($0)" } ?? "", length.map { " for \($0)" } ?? "")
-    let (shown, due) = (indices.first ?? .zero, indices.last ?? .zero)
+    let span = length.map { " in \($0)" } ?? ""
+    let during = length.map { " for \($0)" } ?? ""
+    let shown = indices.first ?? .zero
+    let due = indices.last ?? .zero
     let again = count > 1 ? " This happened \(words.times(count))." : ""
     switch kind {
     case .noLeaderElected: return sentenceAboutElections(words)

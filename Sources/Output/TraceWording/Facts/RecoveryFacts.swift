@@ -4,7 +4,8 @@ import TraceFormat
 extension BestSurvivor: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     let end = lastIndex == nil && lastTerm == nil ? "" : " (\(words.logEnd(lastIndex, lastTerm)))"
-    let (best, has) = (words.few(servers), servers.count == 1 ? "has" : "have")
+    let best = words.few(servers)
+    let has = servers.count == 1 ? "has" : "have"
     let caveat = absent.isEmpty ? "" : " \(words.few(absent)) may hold later entries."
     return switch basis {
     case .dataDirectories:
@@ -35,7 +36,8 @@ extension TermLoss: WordedFact {
 
 extension LifetimeBeginning: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (who, was) = (words.few(servers), servers.count > 1 ? "were" : "was")
+    let who = words.few(servers)
+    let was = servers.count > 1 ? "were" : "was"
     return switch origin {
     case .forcedCluster:
       "\(who) \(was) started with --force-new-cluster, which began lifetime \(number) of the cluster."

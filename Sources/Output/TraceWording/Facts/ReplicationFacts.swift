@@ -29,7 +29,9 @@ extension ElectionWithoutEntries: WordedFact {
 
 extension EntryLag: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, largest, last) = (words.name(server), words.entries(lag.largest), words.grouped(lag.last))
+    let name = words.name(server)
+    let largest = words.entries(lag.largest)
+    let last = words.grouped(lag.last)
     guard let follower else {
       return
         "\(name)'s apply lag peaked at \(largest) (commit index \(lag.target)) and was \(last) at the end of its log."
@@ -58,7 +60,8 @@ extension SnapshotSeries: WordedFact {
 
 extension ReplicationStall: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, during) = (words.name(server), words.duration(step.bounds, after: "for"))
+    let name = words.name(server)
+    let during = words.duration(step.bounds, after: "for")
     return switch step.kind {
     case .nextIndexStuck:
       "\(name) rejected \(words.grouped(rejections)) consecutive AppendEntries from \(words.name(step.server))\(words.duration(step.bounds, after: "in"))."

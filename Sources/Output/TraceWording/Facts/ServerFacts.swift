@@ -3,7 +3,8 @@ import TraceFormat
 
 extension LoggedExit: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, line) = (words.name(party), "“\(words.quotation(exit.text))”")
+    let name = words.name(party)
+    let line = "“\(words.quotation(exit.text))”"
     let end =
       switch exit.manner {
       case .stopped: "\(name) stopped: \(line)"

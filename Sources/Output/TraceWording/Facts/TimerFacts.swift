@@ -37,7 +37,9 @@ extension IdenticalTimeouts: WordedFact {
 
 extension LongDelay: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let (name, length, timeout) = (words.name(server), words.duration(length), words.duration(timeout))
+    let name = words.name(server)
+    let length = words.duration(length)
+    let timeout = words.duration(timeout)
     return switch trouble {
     case .slowDisk: "A disk write on \(name) took \(length), longer than the election timeout of \(timeout)."
     case .lateHeartbeat:

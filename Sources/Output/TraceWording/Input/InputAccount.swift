@@ -14,8 +14,11 @@ package struct InputAccount {
 
   /// - Parameter nameWidth: the most columns of a file's name.
   package init(_ report: CheckReport, context: ReportContext, nameWidth: Int = 10_000) {
-    (self.report, self.context, self.nameWidth) = (report, context, nameWidth)
-    (diagnosis, places) = (context.diagnosis(of: report), LinePlaces(context.symbols))
+    self.report = report
+    self.context = context
+    self.nameWidth = nameWidth
+    diagnosis = context.diagnosis(of: report)
+    places = LinePlaces(context.symbols)
   }
 
   var groups: [StatisticsReport.Group] { diagnosis.statistics?.groups ?? [] }
@@ -83,7 +86,8 @@ package struct InputAccount {
     let tests = context.inputs.map(\.tally.tests).filter {
       $0.isLabOutput || report.isGuess && $0.countsPasses
     }
-    let (passed, failed) = (tests.reduce(0) { $0 + $1.passedCount }, tests.reduce(0) { $0 + $1.failedCount })
+    let passed = tests.reduce(0) { $0 + $1.passedCount }
+    let failed = tests.reduce(0) { $0 + $1.failedCount }
     guard passed + failed > 0 else { return nil }
     return
       "\(Numerals.count(passed, "test")) passed and \(failed == 0 ? "none" : Numerals.grouped(failed)) failed."
@@ -112,7 +116,8 @@ package struct InputAccount {
     // The checker also counts the lines about a whole process as a group.
     let groupCount = groups.isEmpty ? report.groups : groups.count { !$0.history.isReplaced }
     let inGroups = groupCount > 1 ? " in \(Numerals.count(groupCount, "group"))" : ""
-    let (formats, lines) = (context.inputs.map(\.format).uniqued, Numerals.count(context.tally.lines, "line"))
+    let formats = context.inputs.map(\.format).uniqued
+    let lines = Numerals.count(context.tally.lines, "line")
     guard context.isFromLogs || report.events == 0, !formats.isEmpty else {
       let files = context.inputs.count > 1 ? " from \(Numerals.count(context.inputs.count, "file"))" : ""
       return "Read \(Numerals.count(report.events, "event"))\(inGroups)\(files)."

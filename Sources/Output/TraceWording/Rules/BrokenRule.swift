@@ -11,7 +11,9 @@ struct BrokenRule {
 
   init?(_ refutation: Refutation, _ sentences: Sentences) {
     guard let miss = refutation.nearMisses.first else { return nil }
-    (self.refutation, self.miss, self.sentences) = (refutation, miss, sentences)
+    self.refutation = refutation
+    self.miss = miss
+    self.sentences = sentences
   }
 
   /// The name of the server.

@@ -27,7 +27,8 @@ struct FamiliarNames {
     let series = Set(symbols.servers.compactMap { Self.series(of: own[$0][...]) })
     let wanted = symbols.servers.map { member -> String in
       let server = successors[symbols.canonical(member)] ?? member
-      let (name, known) = (own[server], symbols.canonical(server))
+      let name = own[server]
+      let known = symbols.canonical(server)
       let label = name.prefix { $0 != "." }
       if name.dropFirst(label.count).contains(":"), Self.series(of: label).map(series.contains) == true {
         return String(label)

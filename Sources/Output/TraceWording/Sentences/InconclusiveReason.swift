@@ -123,7 +123,8 @@ package struct InconclusiveReason {
           + "Otherwise the server kept its data, and the others lost theirs. Copy its data directory before you change it."
       )
     case .killedInstance(let instance):
-      let (line, name) = (symbols.located(instance.line), Sentences(symbols: symbols).name(instance.server))
+      let line = symbols.located(instance.line)
+      let name = Sentences(symbols: symbols).name(instance.server)
       self.init(
         "killedInstance", "a killed instance of \(name) seems to be still running",
         at: Place(file: symbols[line.file], line: Int(line.line)),
@@ -238,7 +239,8 @@ package struct InconclusiveReason {
     let words = StatisticsSentences(forDiagrams: symbols)
     let first = restart.restarts[0]
     let line = symbols.located(first.position)
-    let (place, name) = (Place(file: symbols[line.file], line: Int(line.line)), words.name(first.server))
+    let place = Place(file: symbols[line.file], line: Int(line.line))
+    let name = words.name(first.server)
     let violated = property.map { "\($0.name) is violated" } ?? "a rule of Raft is broken"
     let readings = "either \(violated), or the logs are from two lifetimes of the cluster"
     if case .unseen(let gap) = restart.kind {
@@ -283,7 +285,10 @@ package struct InconclusiveReason {
   }
 
   private init(_ kind: String, _ clause: String, at place: Place? = nil, detail: String? = nil) {
-    (self.kind, self.clause, self.place, self.detail) = (kind, clause, place, detail)
+    self.kind = kind
+    self.clause = clause
+    self.place = place
+    self.detail = detail
   }
 
   /// The verdict and its reason.

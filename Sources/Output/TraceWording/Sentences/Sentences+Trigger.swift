@@ -13,7 +13,8 @@ extension Sentences {
       return "The snapshot on \(place) was behind the state machine, and should have been ignored."
     }
     guard case .received(let message) = trigger.statement else { return nil }
-    let (who, sender) = (name(refutation.server), name(message.source))
+    let who = name(refutation.server)
+    let sender = name(message.source)
     let isEarlier = message.term.value.flatMap { term in refutation.shownTerm.map { term < $0 } } == true
     let source = "\(sender)'s \(message.body.type.title) on \(place)"
     let missedStepDown =

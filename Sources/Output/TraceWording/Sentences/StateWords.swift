@@ -29,7 +29,8 @@ public enum StateWords {
 
   /// The terms of the entries after the snapshot.
   private static func entries(_ log: ServerLog) -> String {
-    var (terms, index): ([String], LogIndex) = ([], log.firstIndex)
+    var terms: [String] = []
+    var index: LogIndex = log.firstIndex
     while let entry = log[index] {
       terms.append("\(entry.term)")
       index = index.next

@@ -48,7 +48,8 @@ package struct TutorialWords {
 
   /// A call or its answer, to follow the sender's name.
   package static func phrase(sending message: TutorialMessage) -> String {
-    let (peer, term) = (name(message.destination), message.term.map { " with term \($0)" } ?? "")
+    let peer = name(message.destination)
+    let term = message.term.map { " with term \($0)" } ?? ""
     return switch message.content {
     case .requestVote: "calls RequestVote on \(peer)\(term)"
     case .appendEntries, .bareAppendEntries: "calls AppendEntries on \(peer)\(term)"

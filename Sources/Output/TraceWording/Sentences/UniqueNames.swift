@@ -23,7 +23,8 @@ package struct UniqueNames {
       }
     }
     names = servers.map { server in
-      let (name, known) = (symbols.displayName(server), symbols.canonical(server))
+      let name = symbols.displayName(server)
+      let known = symbols.canonical(server)
       return claims[name] == [known] ? name : symbols[known]
     }
   }

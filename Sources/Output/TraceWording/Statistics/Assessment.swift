@@ -21,7 +21,10 @@ package struct Assessment {
     package let grade: Grade
     package let text: String
 
-    fileprivate init(_ grade: Grade, _ text: String) { (self.grade, self.text) = (grade, text) }
+    fileprivate init(_ grade: Grade, _ text: String) {
+      self.grade = grade
+      self.text = text
+    }
   }
 
   package let safety: Answer
@@ -33,7 +36,8 @@ package struct Assessment {
   package var tone: TextTone { grade == .good ? .held : grade == .unknown ? .heading : .undecided }
 
   init(_ report: CheckReport, context: ReportContext, account: ClusterAccount?) {
-    let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
+    let diagnosis = context.diagnosis(of: report)
+    let words = StatisticsSentences(context)
     safety = Self.safety(of: report, diagnosis, context)
     let groups = account.map { [$0.group] } ?? diagnosis.statistics?.groups ?? []
     let states = groups.filter { !$0.history.isReplaced }.map { Self.leadership(in: $0, words) }

@@ -44,7 +44,8 @@ package struct DerivationBuilder {
   private var background: [Claim] = []
 
   package init(_ words: StatisticsSentences, opening opened: Set<Int>? = nil) {
-    (self.words, self.opened) = (words, opened)
+    self.words = words
+    self.opened = opened
   }
 
   package mutating func derive(_ sentence: String, from claims: [Claim], in group: StatisticsReport.Group)
@@ -65,7 +66,8 @@ package struct DerivationBuilder {
   )
     -> Derivation
   {
-    var (derivation, rest) = (Derivation(sentence: sentence, steps: []), claims)
+    var derivation = Derivation(sentence: sentence, steps: [])
+    var rest = claims
     for group in groups where rest.contains(where: group.isSource) {
       derivation.steps += derive(sentence, from: rest, in: group).steps
       rest.removeAll(where: group.isSource)
@@ -92,7 +94,8 @@ package struct DerivationBuilder {
   )
     -> Derivation
   {
-    let (title, facts) = (warning.sentence(words), Array(warning.facts.prefix(limit)))
+    let title = warning.sentence(words)
+    let facts = Array(warning.facts.prefix(limit))
     let group = groups.first { $0.group == warning.group }
     if let group, group.ledger != nil, !warning.claims.isEmpty {
       return derive(title, from: warning.claims, in: group)
@@ -136,7 +139,8 @@ package struct DerivationBuilder {
       if first.kind == .lacksLeader, alike.count > 1 {
         step.text = first.clause(words, about: alike.flatMap(\.says.subjects).uniqued)
         step.lines = alike.compactMap(ledger.decidingLine).uniqued
-        (step.premises, step.closedClaim) = ([], nil)
+        step.premises = []
+        step.closedClaim = nil
         used[group, default: []].formUnion(alike.map(\.id))
       }
       if !step.isRepeated || first.kind != .reported { all.append(step) }
@@ -159,7 +163,10 @@ package struct DerivationBuilder {
     step.lines = claim.lines.uniqued
     if let opened {
       if claim.kind != .explains, ledger.restated(by: claim)?.premises.isEmpty == true { premises = [] }
-      if !premises.isEmpty, !opened.contains(claim.id) { (step.closedClaim, premises) = (claim.id, []) }
+      if !premises.isEmpty, !opened.contains(claim.id) {
+        step.closedClaim = claim.id
+        premises = []
+      }
     }
     step.assumption = premises.contains { $0.assumption == claim.assumption } ? nil : claim.assumption
     step.premises = steps(premises, ledger, group)

@@ -15,7 +15,8 @@ package enum DurationWords {
     case ..<120_000_000_000: return sign + decimal(size / 10_000_000, over: 100) + " s"
     default:
       let seconds = size / 1_000_000_000
-      let (hours, minutes) = (seconds / 3600, seconds / 60 % 60)
+      let hours = seconds / 3600
+      let minutes = seconds / 60 % 60
       return hours > 0 ? "\(sign)\(hours) h \(minutes) min" : "\(sign)\(minutes) min \(seconds % 60) s"
     }
   }
@@ -38,7 +39,8 @@ package enum DurationWords {
 
   /// A duration with two or three digits, for a diagram: `58 ms`, `1.7 s`, `3 min 20 s`, `2 d 3 h`.
   package static func rough(_ duration: Duration) -> String {
-    let (nanoseconds, day) = (duration.nanoseconds, Duration.day.nanoseconds)
+    let nanoseconds = duration.nanoseconds
+    let day = Duration.day.nanoseconds
     guard nanoseconds >= 1_000_000, nanoseconds < .max - day else { return text(duration) }
     let step: Int64 =
       switch nanoseconds {

@@ -75,7 +75,8 @@ extension StatisticsSentences {
   /// The end of a sentence: the program's own words after a colon, or a full stop.
   package func ending(with detail: NameID?) -> String {
     guard let detail else { return "." }
-    let (text, width) = (text(detail), 120)
+    let text = text(detail)
+    let width = 120
     return ": “\(text.count > width ? text.prefix(width - 1) + "…" : text[...])”"
   }
 

@@ -20,7 +20,8 @@ package struct StatisticsSentences {
 
   /// Uses the shortened names of a diagram's lanes, and never says "the server".
   package init(forDiagrams symbols: TraceSymbols) {
-    (sentences, hasOneInput) = (Sentences(forDiagrams: symbols), false)
+    sentences = Sentences(forDiagrams: symbols)
+    hasOneInput = false
   }
 
   /// One or more complete sentences.
@@ -92,7 +93,8 @@ package struct StatisticsSentences {
   package func heading(of group: StatisticsReport.Group) -> String {
     let name = "Group \(sentences.name(group.group))"
     guard group.isOneOfSeveral else { return name }
-    let (symbols, servers) = (sentences.symbols, names(group.servers))
+    let symbols = sentences.symbols
+    let servers = names(group.servers)
     let whole =
       symbols.isUnnamed(group.group) ? nil : "Group \(sentences.name(symbols.source(of: group.group)))"
     guard let number = symbols.run.lifetimes.number(of: group.group) else {

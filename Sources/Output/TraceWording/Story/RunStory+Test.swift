@@ -27,7 +27,7 @@ extension RunStory {
     var deviations = DeviationSentences.all(in: report, words.sentences)[...]
     // If every step is known and the servers recovered, the symptoms of injected faults are no finding.
     let hasRecovered =
-      failed.isEmpty && report.conformance?.completeEvents ?? 0 > 0
+      failed.isEmpty && (report.conformance?.completeEvents).isKnownAbove(0)
       && groups.allSatisfy { !$0.history.leaderships.isEmpty }
     // A simulator that crashes servers also fires their timers at random.
     let hasCrashes = groups.contains { !$0.discontinuities.isEmpty }
@@ -177,7 +177,8 @@ extension RunStory {
       return
         "The trace shows \(words.count(all.count, "successful election")) in \(words.count(groups.count, "group"))."
     }
-    let (who, term) = (words.name(last.leader), words.term(last.term))
+    let who = words.name(last.leader)
+    let term = words.term(last.term)
     return all.count == 1
       ? "The only leader shown is \(who), in \(term)."
       : "The trace shows \(words.grouped(all.count)) successful elections. \(who) won the last, in \(term)."

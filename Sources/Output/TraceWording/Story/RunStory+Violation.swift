@@ -6,7 +6,8 @@ extension RunStory {
   mutating func describe(
     _ story: ViolationStory, in report: CheckReport, warnings: [ClusterWarning], _ words: StatisticsSentences
   ) {
-    let (sentences, explanation) = (words.sentences, words.explanation(of: story))
+    let sentences = words.sentences
+    let explanation = words.explanation(of: story)
     func group(_ group: GroupID) -> String { " (group \(sentences.name(group)))" }
     headline = explanation.headline + (report.groups > 1 ? group(story.group) : "")
     rule = explanation.rule

@@ -62,7 +62,8 @@ package struct RunStory {
 
   /// Nil for a cluster without a violation, and for a test of which there is nothing to say.
   package init?(_ report: CheckReport, context: ReportContext) {
-    let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
+    let diagnosis = context.diagnosis(of: report)
+    let words = StatisticsSentences(context)
     alsoViolatedLabel = report.alsoViolatedLabel
     let failed = diagnosis.warnings.filter { $0.kind == .testFailed }
     failures = failed.map { warning in

@@ -13,7 +13,8 @@ package enum ClippedText {
   /// Like `middle`, but only whole words are left out, unless they are very long.
   package static func words(_ text: String, limit: Int) -> String {
     guard text.count > limit else { return text }
-    let (head, tail) = (text.prefix(limit / 2), text.suffix(limit / 3))
+    let head = text.prefix(limit / 2)
+    let tail = text.suffix(limit / 3)
     guard let end = head.lastIndex(of: " "), let start = tail.firstIndex(of: " ") else {
       return middle(text, limit: limit)
     }

@@ -50,7 +50,8 @@ package struct SentenceSpan: Hashable, Sendable {
     for (i, word) in words.enumerated() {
       var core = word.drop { $0 == "(" }
       while let last = core.last, ").,;:".contains(last) { core = core.dropLast() }
-      let (before, after) = (word[..<core.startIndex], word[core.endIndex...])
+      let before = word[..<core.startIndex]
+      let after = word[core.endIndex...]
       let isSafe = !isQuoted && core.utf8.allSatisfy { $0.isWordByte || $0.isOne(of: "-=/.") }
       let continues = isSafe && before.isEmpty && open.map { takes($0, core) } == true
       let beginsCommand =

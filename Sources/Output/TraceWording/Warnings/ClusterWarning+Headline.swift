@@ -22,8 +22,10 @@ extension ClusterWarning {
 
   /// Nil if the facts add nothing to the summary of the kind.
   private func specificTitle(_ words: StatisticsSentences) -> String? {
-    let (servers, report) = (servers, facts[0] as? ReportedProblem)
-    let (who, isOne) = (servers.isEmpty ? "a server" : words.few(servers), servers.count < 2)
+    let servers = servers
+    let report = facts[0] as? ReportedProblem
+    let who = servers.isEmpty ? "a server" : words.few(servers)
+    let isOne = servers.count < 2
     let first = (report?.peers.first ?? servers.first).map { words.name($0) } ?? "a server"
     let reporter = servers.first.map { words.name($0) } ?? "a server"
     switch kind {

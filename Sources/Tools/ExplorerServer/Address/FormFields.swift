@@ -41,7 +41,8 @@ package struct FormFields {
   }
 
   private static func decode(_ encoded: Substring.UTF8View) throws(WhiteboardError) -> String {
-    var (bytes, rest) = ([UInt8](), Array(encoded)[...])
+    var bytes = [UInt8]()
+    var rest = Array(encoded)[...]
     while let byte = rest.popFirst() {
       guard byte == UInt8(ascii: "%") else {
         bytes.append(byte)

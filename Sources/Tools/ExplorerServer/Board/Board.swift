@@ -51,7 +51,8 @@ struct Board {
     let whole = try ModelRun(model, steps: address.steps)
     let run = try whole.prefix(address.position)
     self.address = address
-    (title, summary) = (model.title, model.summary)
+    title = model.title
+    summary = model.summary
     steps = whole.steps.enumerated().map { k, step in
       let before = whole.state(after: k)
       return Step(
@@ -62,7 +63,8 @@ struct Board {
     let origin = max(min(origin ?? .max, position - 1), 0)
     accounts = (origin..<position).suffix(Self.accountMaximum).map { run.account(ofStep: $0 + 1) }
     changes = accounts.count > 1 ? run.changes(since: origin) : []
-    (faults, automaticStep) = (run.faults, run.automaticStep)
+    faults = run.faults
+    automaticStep = run.automaticStep
     servers = model.servers(in: run.lastState)
     controls = model.controls(in: run.lastState, run.faults)
     let trace = RunTrace(run)
@@ -72,7 +74,8 @@ struct Board {
     let report =
       isViolated
       ? trace.check(layers: [.facts]) : RecordedTrace().check(symbols: trace.symbols)
-    (self.trace, self.report) = (trace, report)
+    self.trace = trace
+    self.report = report
     // The replay can find what the property checks missed, so `escapesCheck` needs all layers.
     let replayed = isViolated && report.verdict != .violates ? trace.check() : nil
     escapesCheck = replayed.map { $0.verdict != .violates && $0.deviations.isEmpty } ?? false

@@ -10,7 +10,9 @@ extension ModelRun {
   }
 
   func account(ofStep number: Int) -> StepAccount {
-    let (before, step, faults) = (state(after: number - 1), steps[number - 1], faults(after: number - 1))
+    let before = state(after: number - 1)
+    let step = steps[number - 1]
+    let faults = faults(after: number - 1)
     let reason =
       step.change.map(faults.reason)
       ?? step.action.flatMap { model.reason(for: $0, from: before, to: step.after, faults) }
@@ -27,9 +29,11 @@ extension ModelRun {
 
   /// One sentence for each server that a step changes or that sends a message.
   func effects(ofStep number: Int) -> [String] {
-    let (before, step) = (state(after: number - 1), steps[number - 1])
+    let before = state(after: number - 1)
+    let step = steps[number - 1]
     let messages = step.action.map { model.messages(sentBy: $0, from: before, to: step.after) } ?? []
-    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
+    let old = model.servers(in: before)
+    let new = model.servers(in: step.after)
     // A caller is named before the server that it calls.
     let first = messages.first?.server ?? 0
     return ([first] + new.indices.filter { $0 != first }).compactMap { i in
@@ -42,8 +46,10 @@ extension ModelRun {
   ///
   /// The first had been true since an earlier step, and the second is what the violating step did.
   func facts(of property: String, at number: Int) -> [Board.Fact] {
-    let (before, step) = (state(after: number - 1), steps[number - 1])
-    let (old, new) = (model.servers(in: before), model.servers(in: step.after))
+    let before = state(after: number - 1)
+    let step = steps[number - 1]
+    let old = model.servers(in: before)
+    let new = model.servers(in: step.after)
     let sentence = sentence(ofStep: number)
     let changed: Int? = old.indices.first { old[$0] != new[$0] }
     let named: Int? = old.firstIndex { sentence.hasPrefix($0.name) }

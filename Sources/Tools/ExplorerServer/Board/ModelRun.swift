@@ -60,7 +60,8 @@ struct ModelRun<Model: SteppableModel>: Sendable {
   /// Of equally urgent actions it takes the one that has waited longest, so that no server starves.
   var automaticStep: String? {
     guard steps.count < BoardAddress.stepMaximum else { return nil }
-    let (past, offered) = (actions, model.namedActions(in: lastState))
+    let past = actions
+    let offered = model.namedActions(in: lastState)
     for group in model.urgencies(in: lastState, faults, after: past) {
       let enabled = group.compactMap { action in offered.first { $0.action == action } }.filter {
         model.obstacle(to: $0.action, in: lastState, faults) == nil

@@ -33,7 +33,8 @@ struct Connection: Sendable {
   }
 
   private func readRequest() async throws -> HTTPRequest {
-    var (bytes, headLength) = ([UInt8](), 0)
+    var bytes = [UInt8]()
+    var headLength = 0
     while !bytes[..<headLength].endsWithEmptyLine {
       guard headLength < HTTPRequest.headMaximum else {
         throw WhiteboardError(

@@ -126,7 +126,8 @@ struct RaftImport {
   private static func difference(_ step: ScheduledStep, before: ClusterState, after: ClusterState) -> String?
   {
     if let i = step.action.server, let shown = step.shown {
-      let (model, trace) = (after[i], shown.state)
+      let model = after[i]
+      let trace = shown.state
       let fields: [(field: ShownServer.Fields, name: String, isEqual: Bool)] = [
         (.currentTerm, "term", model.currentTerm == trace.currentTerm),
         (.votedFor, "vote", model.votedFor == trace.votedFor),

@@ -93,7 +93,8 @@ struct TutorialImport {
   }
 
   private static func path(to last: Int, in nodes: [Node]) -> [TutorialStep] {
-    var (steps, number) = ([TutorialStep](), last)
+    var steps = [TutorialStep]()
+    var number = last
     while let origin = nodes[number].origin {
       steps.append(origin.step)
       number = origin.node

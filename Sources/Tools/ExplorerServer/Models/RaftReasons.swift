@@ -46,14 +46,16 @@ struct RaftReasons {
   }
 
   private func adoption(of packet: Packet) -> String? {
-    let (i, own) = (packet.destination, before[packet.destination].currentTerm)
+    let i = packet.destination
+    let own = before[packet.destination].currentTerm
     guard packet.term > own, after[i].currentTerm == packet.term, packet.bindsReceiver else { return nil }
     return "Term \(packet.term) is higher than \(i.modelName)'s term \(own), so \(i.modelName) adopts it"
       + (before[i].role == .follower ? " (§5.1)." : " and becomes follower (§5.1).")
   }
 
   private func reply(to packet: Packet) -> String? {
-    let (i, own) = (packet.destination, before[packet.destination].currentTerm)
+    let i = packet.destination
+    let own = before[packet.destination].currentTerm
     let isReply = [.requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse]
       .contains(packet.kind)
     if packet.term < own {
@@ -80,8 +82,10 @@ struct RaftReasons {
   }
 
   private func vote(on request: Packet) -> String {
-    let (i, isPreVote) = (request.destination, request.kind == .preVoteRequest)
-    let (voter, candidate) = (i.modelName, request.source.modelName)
+    let i = request.destination
+    let isPreVote = request.kind == .preVoteRequest
+    let voter = i.modelName
+    let candidate = request.source.modelName
     if isPreVote, request.term == before[i].currentTerm {
       return "\(voter) refuses, because it is already in term \(request.term) (dissertation §9.6)."
     }
@@ -100,7 +104,8 @@ struct RaftReasons {
   }
 
   private func count(_ response: Packet) -> String {
-    let (i, isPreVote) = (response.destination, response.kind == .preVoteResponse)
+    let i = response.destination
+    let isPreVote = response.kind == .preVoteResponse
     let isAwaited =
       before[i].role == (isPreVote ? .preCandidate : .candidate)
       && (!isPreVote || !response.voteGranted || response.term == before[i].currentTerm.next)
@@ -128,7 +133,8 @@ struct RaftReasons {
   }
 
   private func append(_ request: Packet) -> String {
-    let (i, previous) = (request.destination, request.prevLog)
+    let i = request.destination
+    let previous = request.prevLog
     let name = i.modelName
     guard before[i].log.contains(previous) else {
       let found =
@@ -159,7 +165,8 @@ struct RaftReasons {
   }
 
   private func progress(_ response: Packet) -> String {
-    let (i, follower) = (response.destination, response.source)
+    let i = response.destination
+    let follower = response.source
     guard rules.concernsLeadership(response, in: before) else {
       return "\(i.modelName) no longer leads, so it ignores the reply."
     }
@@ -176,7 +183,8 @@ struct RaftReasons {
   )
     -> String
   {
-    let (leader, name) = (after[i], i.modelName)
+    let leader = after[i]
+    let name = i.modelName
     func copies(of index: LogIndex) -> ServerSet {
       // A leader that has committed its own removal has forgotten its followers.
       let known = rules.holders(of: index, knownTo: i, in: before)

@@ -87,7 +87,8 @@ extension SteppableModel {
     System.Action
   > {
     let words = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    let (wanted, rest) = (words[0], Array(words.dropFirst()))
+    let wanted = words[0]
+    let rest = Array(words.dropFirst())
     // Every request resolves all steps of its run, so a full name is found without naming the other actions.
     for action in actions(in: state) where verb(of: action) == wanted && arguments(of: action) == rest {
       return NamedAction(name: name, action: action)

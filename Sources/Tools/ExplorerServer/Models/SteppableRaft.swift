@@ -77,7 +77,8 @@ struct SteppableRaft: SteppableModel {
   /// A message is lost if its receiver is down or beyond the partition.
   func actions(ofShortcut name: String, in state: ClusterState, _ faults: Faults) -> [Action]? {
     guard name == Self.deliverAll else { return nil }
-    var (actions, state) = ([Action](), state)
+    var actions = [Action]()
+    var state = state
     while actions.count <= BoardAddress.stepMaximum {
       let count = actions.count
       for packet in Self.packets(in: state) {
@@ -136,7 +137,8 @@ struct SteppableRaft: SteppableModel {
 
   func servers(in state: ClusterState) -> [ServerSummary] {
     state.allServers.map { i in
-      let (server, log) = (state[i], state[i].log)
+      let server = state[i]
+      let log = state[i].log
       let entries = (0..<log.count).compactMap { log[LogIndex(log.firstIndex.rawValue + UInt64($0))] }
       let followers = server.role == .leader ? server.membership.members.removing(i) : ServerSet()
       return ServerSummary(

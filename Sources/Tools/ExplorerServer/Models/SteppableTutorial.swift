@@ -59,7 +59,8 @@ struct SteppableTutorial: SteppableModel {
   /// The node's own iteration comes first. It assigns nothing, so FizzBee cannot take it as the last step of the loop.
   func actions(ofShortcut name: String, in state: TutorialState, _: Faults) -> [TutorialStep]? {
     guard name.hasPrefix("finish.") else { return nil }
-    var (actions, state) = ([TutorialStep](), state)
+    var actions = [TutorialStep]()
+    var state = state
     while true {
       var next: (step: TutorialStep, state: TutorialState)?
       system.forEachSuccessor(of: state) { step, after in
@@ -158,7 +159,8 @@ struct SteppableTutorial: SteppableModel {
     -> [[TraceEvent]]
   {
     var trace = TutorialTrace(symbols: symbols)
-    var (events, before) = ([trace.events], system.initialState)
+    var events = [trace.events]
+    var before = system.initialState
     for (action, after) in steps {
       let count = trace.events.count
       trace.append(system.perform(action, in: before)?.occurrences ?? [])

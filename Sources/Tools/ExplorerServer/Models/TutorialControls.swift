@@ -26,7 +26,9 @@ struct TutorialControls {
 
   private func threadRow(_ steps: [NamedAction<TutorialStep>]) -> Controls.Row? {
     guard let thread = steps.first?.action.thread else { return nil }
-    var (next, others, last) = ([Controls.Button](), [Controls.Button](), [Controls.Button]())
+    var next = [Controls.Button]()
+    var others = [Controls.Button]()
+    var last = [Controls.Button]()
     let longest = steps.map(\.action.iterations.count).max() ?? 0
     for step in steps {
       guard case .resume = step.action else {

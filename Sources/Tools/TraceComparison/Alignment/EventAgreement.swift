@@ -7,14 +7,16 @@ struct EventAgreement {
 
   /// Whether the events of these numbers agree.
   func agrees(_ a: Int, _ b: Int) -> Bool {
-    let (left, right) = (histories.a.record(a), histories.b.record(b))
+    let left = histories.a.record(a)
+    let right = histories.b.record(b)
     guard left.shape == right.shape else { return false }
     return differing(left, right, all: false).bits == 0 && entriesAgree(left, right)
   }
 
   /// The fields in which two events of one shape differ.
   func differing(_ a: Int, _ b: Int) -> FieldSet {
-    let (left, right) = (histories.a.record(a), histories.b.record(b))
+    let left = histories.a.record(a)
+    let right = histories.b.record(b)
     guard left.shape == right.shape else { return [] }
     var result = differing(left, right, all: true)
     if !entriesAgree(left, right) { result.insert(.entries) }
@@ -36,7 +38,8 @@ struct EventAgreement {
     while common.bits != 0 {
       let bit = common.bits & (~common.bits &+ 1)
       common.bits &= common.bits - 1
-      var (a, b) = (histories.a.words[left.place(of: bit)], histories.b.words[right.place(of: bit)])
+      var a = histories.a.words[left.place(of: bit)]
+      var b = histories.b.words[right.place(of: bit)]
       if bit & SideTranslation.fields.bits != 0 {
         a = translations.a.translated(a, bit)
         b = translations.b.translated(b, bit)
@@ -53,7 +56,8 @@ struct EventAgreement {
   /// `EventRecord.entryLength` describes the words of an entry.
   private func entriesAgree(_ left: EventRecord, _ right: EventRecord) -> Bool {
     guard left.entryCount > 0, right.entryCount > 0, fields.contains(.entries) else { return true }
-    var (i, j) = (left.entries, right.entries)
+    var i = left.entries
+    var j = right.entries
     let ends = (i + left.entryCount * EventRecord.entryLength, j + right.entryCount * EventRecord.entryLength)
     if isWhole(left, histories.a), isWhole(right, histories.b),
       histories.a.words[i + 1] != histories.b.words[j + 1]
@@ -61,7 +65,8 @@ struct EventAgreement {
       return false
     }
     while i < ends.0, j < ends.1 {
-      let (x, y) = (histories.a.words[i + 1], histories.b.words[j + 1])
+      let x = histories.a.words[i + 1]
+      let y = histories.b.words[j + 1]
       if x == y {
         if !entryAgrees(i, j) { return false }
         i += EventRecord.entryLength
@@ -76,7 +81,8 @@ struct EventAgreement {
   }
 
   private func entryAgrees(_ i: Int, _ j: Int) -> Bool {
-    let (a, b) = (histories.a.words, histories.b.words)
+    let a = histories.a.words
+    let b = histories.b.words
     let known = a[i] & b[j]
     if known & 1 != 0, fields.contains(.entryTerm), a[i + 2] != b[j + 2] { return false }
     return known & 2 == 0 || !fields.contains(.payload) || a[i + 3] == b[j + 3]

@@ -23,7 +23,8 @@ struct SequenceAlignment {
   ) {
     self.agrees = agrees
     self.differenceMaximum = differenceMaximum
-    var (start, end) = ((a.lowerBound, b.lowerBound), (a.upperBound, b.upperBound))
+    var start = (a.lowerBound, b.lowerBound)
+    var end = (a.upperBound, b.upperBound)
     while start.0 < end.0, start.1 < end.1, agrees(start.0, start.1) { start = (start.0 + 1, start.1 + 1) }
     while start.0 < end.0, start.1 < end.1, agrees(end.0 - 1, end.1 - 1) { end = (end.0 - 1, end.1 - 1) }
     while start.0 < end.0, start.1 < end.1 { start = advance(from: start, to: end) }

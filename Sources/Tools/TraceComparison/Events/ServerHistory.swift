@@ -50,7 +50,8 @@ struct ServerHistory {
     var result = ServerHistory(group: group, server: server)
     var taker = FieldTaker()
     for event in events { result.append(event, taker: &taker) }
-    (result.isCut, result.dialect) = (isCut, dialect)
+    result.isCut = isCut
+    result.dialect = dialect
     return result
   }
 

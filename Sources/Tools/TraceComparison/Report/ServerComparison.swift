@@ -88,7 +88,8 @@ public struct LogicalTime: Hashable, Comparable, Sendable {
   public let index: Observed<LogIndex>
 
   public static func < (a: LogicalTime, b: LogicalTime) -> Bool {
-    let (left, right) = (a.term.value ?? Term(.max), b.term.value ?? Term(.max))
+    let left = a.term.value ?? Term(.max)
+    let right = b.term.value ?? Term(.max)
     if left != right { return left < right }
     return (a.index.value ?? LogIndex(.max)) < (b.index.value ?? LogIndex(.max))
   }

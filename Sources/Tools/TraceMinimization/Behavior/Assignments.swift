@@ -178,7 +178,8 @@ enum Assignments {
     ]
     return groups.map { group in
       { step in
-        let (receivers, source) = (group(step), step.before.id)
+        let receivers = group(step)
+        let source = step.before.id
         guard step.sent.map(\.destination.value) != receivers else { return }
         step.sent = receivers.map {
           Message(source: source, destination: .known($0), term: printed.term, body: printed.body)
@@ -224,7 +225,8 @@ enum Assignments {
         guard case .appendEntriesRequest(var request) = message.body else { return }
         let next = message.destination.value.flatMap { (step.isElection ? step.after : step.before).next[$0] }
         let previous = max(0, (next ?? 1) - 1)
-        (request.prevLogIndex, request.prevLogTerm) = (.index(previous), .term(step.after.term(at: previous)))
+        request.prevLogIndex = .index(previous)
+        request.prevLogTerm = .term(step.after.term(at: previous))
         request.entries = EntryBatch(Array(step.after.log.dropFirst(previous).prefix(limit)))
         message.body = .appendEntriesRequest(request)
       }

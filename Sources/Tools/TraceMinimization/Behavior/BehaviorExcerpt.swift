@@ -13,7 +13,9 @@ struct BehaviorExcerpt: ReductionProblem {
   static let fewSteps = 20
 
   init(_ original: Counterexample, target: ViolationTarget?, _ symbols: TraceSymbols) {
-    (self.original, self.target, self.symbols) = (original, target, symbols)
+    self.original = original
+    self.target = target
+    self.symbols = symbols
     let wrong = original.wrongStep
     required = Set(
       original.behavior.states.prefix(1).map(\.number) + original.story.steps + wrong.evidence

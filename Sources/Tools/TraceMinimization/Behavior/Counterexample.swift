@@ -14,8 +14,12 @@ package struct Counterexample {
     guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep,
       let behavior = symbols.run.behaviors[story.group]
     else { return nil }
-    (self.story, self.behavior, self.trace, self.report) = (story, behavior, trace, report)
-    (group, wrongStep) = (story.group, step)
+    self.story = story
+    self.behavior = behavior
+    self.trace = trace
+    self.report = report
+    group = story.group
+    wrongStep = step
   }
 
   /// Checks other states of the same specification; nil if they have no wrong step.
@@ -24,8 +28,13 @@ package struct Counterexample {
     _ symbols: TraceSymbols
   ) -> Counterexample? {
     var other = behavior
-    (other.states, other.origin, other.droppedStates) = (states, origin, 0)
-    if origin == .rerun { (other.failure, other.ending) = (nil, .finite) }
+    other.states = states
+    other.origin = origin
+    other.droppedStates = 0
+    if origin == .rerun {
+      other.failure = nil
+      other.ending = .finite
+    }
     var events = RecordedTrace(dialects: [dialect]).withdrawing(claims)
     // As in the reader, the trace omits the messages of a partly known network, and those from a server to itself.
     let hasCalls = behavior.checker == "FizzBee"

@@ -14,8 +14,11 @@ final class Precedent {
   ///
   /// - Parameter similar: the printed steps of the same action, which decide between assignments that fit this one.
   init?(_ step: SpecStep, into state: BehaviorState, similar: [SpecStep]) {
-    (printed, self.state, outline) = (step, state, step.outline)
-    (messageConditions, outcomeConditions) = (step.messageConditions, step.outcomeConditions)
+    printed = step
+    self.state = state
+    outline = step.outline
+    messageConditions = step.messageConditions
+    outcomeConditions = step.outcomeConditions
     guard step.showsItsCause, step.showsItsGuard else { return nil }
     for alternatives in Assignments.all(for: step) {
       var fitting = alternatives.filter(step.isExplained)
@@ -32,7 +35,10 @@ final class Precedent {
   /// Completes a step whose `messageConditions` are those of the precedent; nil if it is not enabled.
   func follow(from beginning: SpecStep) -> SpecStep? {
     var step = beginning
-    (step.after, step.sent, step.action, step.payload) = (step.before, [], printed.action, printed.payload)
+    step.after = step.before
+    step.sent = []
+    step.action = printed.action
+    step.payload = printed.payload
     for assign in assignments { assign(&step) }
     return step.outcomeConditions == outcomeConditions && step.outline == outline ? step : nil
   }

@@ -25,13 +25,21 @@ struct PrintedSteps {
   }
 
   private func step(from earlier: BehaviorState, to state: BehaviorState) -> SpecStep? {
-    var (kind, handled, sent) = (SpecStep.Outline.Kind.local, [Message](), [Message]())
+    var kind = SpecStep.Outline.Kind.local
+    var handled = [Message]()
+    var sent = [Message]()
     for event in state.events {
       switch event.kind {
       case .messageSent(let message): sent.append(message)
-      case .messageReceived(let message): (kind, handled) = (.receive, handled + [message])
-      case .messageDropped(let message): (kind, handled) = (.drop, handled + [message])
-      case .messageDuplicated(let message): (kind, handled) = (.duplicate, handled + [message])
+      case .messageReceived(let message):
+        kind = .receive
+        handled = handled + [message]
+      case .messageDropped(let message):
+        kind = .drop
+        handled = handled + [message]
+      case .messageDuplicated(let message):
+        kind = .duplicate
+        handled = handled + [message]
       case .crash: kind = .restart
       default: break
       }
@@ -50,10 +58,12 @@ struct PrintedSteps {
       let begun = steps.last(where: { $0.step.before.id == id })?.step, begun.kind == .read,
       !begun.onlyAdoptsTerm
     {
-      (step.kind, step.message) = (.receive, begun.message)
+      step.kind = .receive
+      step.message = begun.message
     }
     if step.kind == .local, let message = onlyCause(of: step) {
-      (step.kind, step.message) = (.receive, message)
+      step.kind = .receive
+      step.message = message
     }
     findMessageLeftInFlight(&step)
     step.peer = step.message?.source ?? (sent.count == 1 ? sent[0].destination.value : nil)
@@ -62,7 +72,8 @@ struct PrintedSteps {
 
   /// The one message that a step can have answered or counted, in a network that never removes any.
   private func onlyCause(of step: SpecStep) -> Message? {
-    let (before, after) = (step.before, step.after)
+    let before = step.before
+    let after = step.after
     let causes = network.all.map(\.message).filter { message in
       let peer = message.source
       guard message.destination == .known(before.id) else { return false }
@@ -81,7 +92,8 @@ struct PrintedSteps {
 
   /// raft.tla adopts a term, steps down and changes a log in steps that do not yet consume their message.
   private func findMessageLeftInFlight(_ step: inout SpecStep) {
-    let (before, after) = (step.before, step.after)
+    let before = step.before
+    let after = step.after
     guard step.kind == .local || step.kind == .receive && handlesInSteps && step.request != nil,
       step.sent.isEmpty,
       after.shown.role == .known(.follower),

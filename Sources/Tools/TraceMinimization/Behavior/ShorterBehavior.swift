@@ -32,8 +32,12 @@ final class ShorterBehavior: ReductionProblem {
       let rerun = SpecRerun(behavior.states, dialect: original.dialect, mayContinue: mayContinue),
       let wrong = rerun.schedule.first(where: { $0.id == original.wrongStep.state })
     else { return nil }
-    (self.original, self.target, self.symbols, self.rerun) = (original, target, symbols, rerun)
-    (wrongStep, keptRules) = (wrong.precedent.printed, KeptRules(original.report))
+    self.original = original
+    self.target = target
+    self.symbols = symbols
+    self.rerun = rerun
+    wrongStep = wrong.precedent.printed
+    keptRules = KeptRules(original.report)
   }
 
   func run(progress: @escaping (MinimizationProgress) -> Bool) {
@@ -49,7 +53,8 @@ final class ShorterBehavior: ReductionProblem {
     repeat {
       OneByOne.reduce(&reduction)
     } while OneByOne.removePair(&reduction) || splice(&reduction) || merge(&reduction)
-    (calls, isStopped) = (reduction.callCount, reduction.isStopped)
+    calls = reduction.callCount
+    isStopped = reduction.isStopped
     isOneMinimal = !reduction.isStopped && best?.behavior.states.count == reduction.current.count + 1
   }
 
@@ -63,7 +68,8 @@ final class ShorterBehavior: ReductionProblem {
     guard let whole = original.replacing(states: states, origin: .rerun, symbols),
       let result = shortestPrefix(of: whole, from: place + 2), keptRules.areKept(in: result.report)
     else { return nil }
-    let (end, named) = (result.behavior.states.count, result.wrongStep)
+    let end = result.behavior.states.count
+    let named = result.wrongStep
     if named.state >= 2, wrongStep.repeats(run.steps[named.state - 2]),
       named.kind == original.wrongStep.kind
     {

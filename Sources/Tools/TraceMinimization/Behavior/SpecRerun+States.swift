@@ -5,7 +5,8 @@ extension SpecRerun.Run {
   func states(from initial: BehaviorState, in group: GroupID, _ symbols: TraceSymbols) -> [BehaviorState] {
     let file = symbols.file("rerun")
     var state = initial
-    (state.number, state.position) = (1, SourcePosition(file: file, line: 1))
+    state.number = 1
+    state.position = SourcePosition(file: file, line: 1)
     for k in state.events.indices { state.events[k].position = state.position }
     // The new run computes only Raft's variables, which `servers` holds.
     state.differences = []
@@ -60,7 +61,8 @@ extension SpecStep {
 
   fileprivate func events(messageArrives: Bool, _ group: GroupID, _ position: SourcePosition) -> [TraceEvent]
   {
-    let (old, new) = (before.server, after.server)
+    let old = before.server
+    let new = after.server
     func event(_ kind: EventKind, _ moment: Observation.Moment) -> TraceEvent {
       var observation = (moment == .before ? old : new).observation
       observation.moment = moment

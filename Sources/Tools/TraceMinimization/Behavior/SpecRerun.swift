@@ -16,7 +16,8 @@ struct SpecRerun {
 
     func renamed(_ names: [ServerID: ServerID]) -> Move {
       var move = self
-      (move.server, move.peer) = (names[server] ?? server, peer.map { names[$0] ?? $0 })
+      move.server = names[server] ?? server
+      move.peer = peer.map { names[$0] ?? $0 }
       return move
     }
   }
@@ -95,8 +96,10 @@ struct SpecRerun {
     }
     for flight in flights.filter({ $0.origin == move.origin }) + flights.filter({ $0.origin != move.origin })
     {
-      var (move, trial) = (move, run)
-      (move.peer, move.origin) = (flight.message.source, flight.origin)
+      var move = move
+      var trial = run
+      move.peer = flight.message.source
+      move.origin = flight.origin
       // Before it handles a message, a server may have to adopt its term, step down, truncate and append.
       for _ in 0...4 {
         if take(move, printed.kind, flight.message, &trial) {

@@ -75,24 +75,33 @@ struct SpecNode: Equatable {
 
   /// Nil if the term is unknown, or the log is compacted.
   init?(_ server: BehaviorState.Server) {
-    (id, shown, log, hasLog) = (server.id, server.observation, server.log ?? [], server.log != nil)
+    id = server.id
+    shown = server.observation
+    log = server.log ?? []
+    hasLog = server.log != nil
     guard let term = shown.currentTerm.number, shown.lastLogIndex.number ?? 0 == log.count else { return nil }
-    (self.term, commit) = (term, shown.commitIndex.number)
+    self.term = term
+    commit = shown.commitIndex.number
     isDurable = shown.durableIndex.isKnown
     votes = server.volatile?.votesGranted.value.map(Set.init)
     for progress in server.volatile?.progress ?? [] {
       next[progress.follower] = progress.nextIndex.number
       match[progress.follower] = progress.matchIndex.number
     }
-    (shown.currentTerm, shown.commitIndex) = (.unknown, .unknown)
-    (shown.lastLogIndex, shown.lastLogTerm, shown.durableIndex) = (.unknown, .unknown, .unknown)
+    shown.currentTerm = .unknown
+    shown.commitIndex = .unknown
+    shown.lastLogIndex = .unknown
+    shown.lastLogTerm = .unknown
+    shown.durableIndex = .unknown
   }
 
   var server: BehaviorState.Server {
     var shown = shown
-    (shown.currentTerm, shown.commitIndex) = (.term(term), .index(commit))
+    shown.currentTerm = .term(term)
+    shown.commitIndex = .index(commit)
     if hasLog {
-      (shown.lastLogIndex, shown.durableIndex) = (.index(log.count), .index(isDurable ? log.count : nil))
+      shown.lastLogIndex = .index(log.count)
+      shown.durableIndex = .index(isDurable ? log.count : nil)
       shown.lastLogTerm = .term(term(at: log.count))
     }
     let progress = match.map {

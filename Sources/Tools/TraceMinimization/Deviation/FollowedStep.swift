@@ -29,7 +29,8 @@ extension StepDeviation {
     guard let i = step.action.server else { return nil }
     var state = step.outcome.after
     apply(to: &state, StepKnowledge(step.outcome, i, step.action), model)
-    let (now, expected) = (state[i], step.outcome.after[i])
+    let now = state[i]
+    let expected = step.outcome.after[i]
     if now.currentTerm != expected.currentTerm { return .term }
     if now.votedFor != expected.votedFor { return .vote }
     if now.role != expected.role || now.membership != expected.membership { return .other }

@@ -24,7 +24,8 @@ extension StepDeviation {
   private mutating func find(
     _ shown: ShownServer, _ expected: ServerState, _ step: StepKnowledge, mayLag: Bool
   ) {
-    let (state, known) = (shown.state, shown.known)
+    let state = shown.state
+    let known = shown.known
     if known.contains(.currentTerm), state.currentTerm != expected.currentTerm {
       term = TermRelation.fitting(state.currentTerm, step)
     }
@@ -60,7 +61,8 @@ extension StepDeviation {
   }
 
   private mutating func findLog(_ log: ServerLog, _ expected: ServerLog, _ step: StepKnowledge) {
-    let (old, new) = (step.before.log.snapshot.position.index, log.snapshot.position.index)
+    let old = step.before.log.snapshot.position.index
+    let new = log.snapshot.position.index
     guard step.received == nil, new > old, log.lastIndex == step.before.log.lastIndex else {
       self.log = LogRelation.fitting(log, step)
       return

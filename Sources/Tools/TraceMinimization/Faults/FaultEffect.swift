@@ -50,7 +50,8 @@ enum FaultEffect: Hashable, Sendable {
 
   /// The effects of a step; empty if it only uses a freedom that Raft leaves to the implementation.
   static func all(of step: ExaminedStep) -> Set<FaultEffect> {
-    let (deviation, after) = (step.deviation, step.after)
+    let deviation = step.deviation
+    let after = step.after
     var all = Set(MessageFault.all(of: step).map(FaultEffect.message))
     if !deviation.term.isEmpty { all.insert(.term(Change(\.currentTerm, in: step))) }
     if !deviation.vote.isEmpty { all.insert(.vote(Ballot(after.votedFor, of: step))) }
@@ -75,7 +76,8 @@ enum FaultEffect: Hashable, Sendable {
   }
 
   private static func ofLog(_ step: ExaminedStep) -> [FaultEffect] {
-    let (log, expected) = (step.after.log, step.expected.log)
+    let log = step.after.log
+    let expected = step.expected.log
     var all: [FaultEffect] = [.lastIndex(Change(\.log.lastIndex, in: step))]
     if log.lastIndex == expected.lastIndex {
       all.append(.lastTerm(Ordering(log.lastTerm, expected.lastTerm)))

@@ -48,7 +48,8 @@ struct MessageFault: Hashable, Sendable {
   }
 
   private static func content(of packet: Packet, _ step: ExaminedStep) -> Content {
-    let (sender, log) = (step.after, step.after.log)
+    let sender = step.after
+    let log = step.after.log
     func termOrdering(_ position: LogPosition) -> Ordering? {
       log.term(at: position.index).map { Ordering(position.term, $0) }
     }

@@ -23,7 +23,8 @@ struct QuorumTally {
   init?(of step: ExaminedStep) {
     membership = step.after.membership
     supporters = ServerSet([step.server])
-    let (role, expected) = (step.after.role, step.expected.role)
+    let role = step.after.role
+    let expected = step.expected.role
     if role == .leader, expected != .leader, step.before.role != .leader {
       countVotes(.requestVoteResponse, term: step.after.currentTerm, step)
     } else if role == .candidate, expected == .preCandidate {

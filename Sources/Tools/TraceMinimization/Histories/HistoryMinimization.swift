@@ -62,7 +62,9 @@ struct HistoryMinimization {
     var request: UInt64
 
     init(_ position: SourcePosition, _ operation: ClientOperation) {
-      (self.position, client, request) = (position, operation.client, operation.request)
+      self.position = position
+      client = operation.client
+      request = operation.request
     }
   }
 

@@ -62,7 +62,8 @@ struct ReadableOrder {
   /// Whether inserting here splits no block of another server's consecutive steps.
   private func isBoundary(_ place: Int, of steps: [ScheduledStep], beside step: ScheduledStep) -> Bool {
     guard place > 0, place < steps.count else { return true }
-    let (before, after) = (steps[place - 1].action.place, steps[place].action.place)
+    let before = steps[place - 1].action.place
+    let after = steps[place].action.place
     return before != after || before == step.action.place
   }
 }

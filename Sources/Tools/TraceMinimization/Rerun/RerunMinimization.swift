@@ -181,7 +181,8 @@ struct RerunMinimization {
   private mutating func reduce(
     _ steps: [ScheduledStep], _ problem: RerunProblem, _ hypothesis: RuleIdentification.Hypothesis
   ) -> [ScheduledStep] {
-    let (earlier, progress) = (oracleCalls, progress)
+    let earlier = oracleCalls
+    let progress = progress
     var hasStopped = false
     var reduction = ScheduleReduction(problem, start: steps) { now in
       var now = now

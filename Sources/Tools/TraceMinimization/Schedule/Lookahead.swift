@@ -50,7 +50,8 @@ struct Lookahead {
   ///
   /// - Returns: the log after any truncation, the entries that were appended, and the new commit index or zero.
   func replication(into log: ReadLog) -> (log: ReadLog, appended: [LogEntry], commit: LogIndex) {
-    var (log, commit) = (log, LogIndex.zero)
+    var log = log
+    var commit = LogIndex.zero
     var appended: [LogEntry] = []
     scan: for next in lines where next.event.server == server {
       switch next.event.kind {

@@ -37,7 +37,8 @@ extension ScheduleBuilder {
 
   /// Infers a vote, an election win or a commit from a line that only shows state.
   mutating func takeObserved(_ line: Line) -> Int? {
-    let (i, shown) = (line.server, line.event.observation)
+    let i = line.server
+    let shown = line.event.observation
     guard seen.contains(i), shown.moment == .after else { return join(line) }
     if shown.role == .known(.leader), self[i].role == .candidate, currentTerm(at: line) == self[i].currentTerm
     {
@@ -53,7 +54,8 @@ extension ScheduleBuilder {
 
   /// Infers a campaign from a self-vote in a higher term, and a granted vote from a vote for another server.
   private mutating func takeSeenVote(_ line: Line) -> Int? {
-    let (i, shown) = (line.server, line.event.observation)
+    let i = line.server
+    let shown = line.event.observation
     guard case .known(let vote?) = shown.votedFor, let candidate = numbers[vote],
       let term = shown.currentTerm.value
     else { return nil }

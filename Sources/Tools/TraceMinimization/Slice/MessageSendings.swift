@@ -9,7 +9,8 @@ struct MessageSendings {
   init(_ trace: RecordedTrace) {
     sendings = Array(repeating: nil, count: trace.lines.count)
     // `early` holds the receipts whose sending has not appeared yet, so its `send` records a receipt.
-    var (sent, early) = (MessageLedger<Int>(), MessageLedger<Int>())
+    var sent = MessageLedger<Int>()
+    var early = MessageLedger<Int>()
     for (place, line) in trace.lines.enumerated() {
       let group = line.event.group
       switch line.event.kind {

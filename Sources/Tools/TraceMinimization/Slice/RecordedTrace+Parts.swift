@@ -23,7 +23,7 @@ extension RecordedTrace {
   func joined() -> RecordedTrace? {
     var inputs: [FileID: Int] = [:]
     for line in lines
-    where inputs.updateValue(line.input, forKey: line.event.position.file) ?? line.input != line.input {
+    where inputs.updateValue(line.input, forKey: line.event.position.file).isKnownToDiffer(from: line.input) {
       return nil
     }
     var result = RecordedTrace(dialects: [SourceDialect(common: dialects)])

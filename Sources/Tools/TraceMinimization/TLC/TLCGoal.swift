@@ -58,7 +58,8 @@ struct TLCGoal {
   private static func failure(
     _ printed: CheckedBehavior.Failure?, violated: [String], _ original: TLCRun, _ space: TLCStateSpace
   ) throws(TLCError) -> CheckedBehavior.Failure {
-    let (last, number) = (original.states[original.actions.count], original.states.count)
+    let last = original.states[original.actions.count]
+    let number = original.states.count
     if printed?.isException == true { throw .noException(state: number) }
     if let printed, let name = printed.name {
       guard space.properties.contains(name) else { throw .notConfigured(property: name) }
@@ -70,7 +71,7 @@ struct TLCGoal {
       let isInvariant = try space.evaluate(from: nil, to: last, level: number).violated.contains(name)
       return .init(isInvariant ? .invariant : .actionProperty, name: name)
     }
-    if printed?.kind ?? .deadlock == .deadlock, try space.isDeadlock(last, level: number) {
+    if (printed?.kind).mayEqual(.deadlock), try space.isDeadlock(last, level: number) {
       return .init(.deadlock)
     }
     throw printed?.kind == .deadlock

@@ -11,7 +11,10 @@ struct TLCMatching {
   /// The most runs that are followed at once.
   private static let runMaximum = 256
 
-  init(_ printed: [SpecState], in space: TLCStateSpace) { (self.printed, self.space) = (printed, space) }
+  init(_ printed: [SpecState], in space: TLCStateSpace) {
+    self.printed = printed
+    self.space = space
+  }
 
   /// The runs that fit, those with the printed names of actions first.
   mutating func runs() throws(TLCError) -> [TLCRun] {
@@ -28,18 +31,22 @@ struct TLCMatching {
 
   private mutating func extended(_ runs: ArraySlice<TLCRun>, to state: SpecState) throws(TLCError) -> [TLCRun]
   {
-    let (wanted, labels) = (identities(of: state), space.labels)
+    let wanted = identities(of: state)
+    let labels = space.labels
     let named = labels.indices.filter {
       labels[$0].dropFirst().prefix { $0 != " " && $0 != "(" } == state.action ?? ""
     }
-    var (longer, seen, all) = ([TLCRun](), Set<Int>(), TLCStateSpace.Successors())
+    var longer = [TLCRun]()
+    var seen = Set<Int>()
+    var all = TLCStateSpace.Successors()
     // The behavior may have been found under another next-state relation, whose actions have other names.
     for actions in [named, labels.indices.filter { !named.contains($0) }] where longer.isEmpty {
       for run in runs {
         for action in actions {
           let next = try space.successors(
             of: run.states[run.actions.count], by: action, level: run.states.count)
-          (all.states, all.error) = (all.states + next.states, all.error ?? next.error)
+          all.states = all.states + next.states
+          all.error = all.error ?? next.error
           for found in next.states where differing(found, wanted).isEmpty && seen.insert(found).inserted {
             longer.append(TLCRun(states: run.states + [found], actions: run.actions + [action]))
           }

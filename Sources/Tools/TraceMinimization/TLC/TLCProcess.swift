@@ -19,7 +19,8 @@ final class TLCProcess {
 
   /// - Parameter mayContinue: called while an answer is awaited, which can take any time.
   init(_ model: TLCModel, mayContinue: @escaping () -> Bool) throws(TLCError) {
-    (self.model, self.mayContinue) = (model, mayContinue)
+    self.model = model
+    self.mayContinue = mayContinue
     do { folder = try Platform.makeTemporaryFolder() } catch { throw .noFolder(reason: error.reason) }
     let errors = try prepareFolder()
     defer { try? Platform.close(errors) }

@@ -28,7 +28,10 @@ final class TLCReduction: ReductionProblem {
 
   /// - Parameter accepts: a further condition on a run that reaches the goal.
   init(_ goal: TLCGoal, in space: TLCStateSpace, accepts: @escaping (TLCRun) -> Bool) {
-    (self.goal, self.space, self.accepts, best) = (goal, space, accepts, goal.run)
+    self.goal = goal
+    self.space = space
+    self.accepts = accepts
+    best = goal.run
     likeness = StepLikeness(space, first: goal.run.states[0])
   }
 
@@ -68,7 +71,8 @@ final class TLCReduction: ReductionProblem {
   private func replay(_ steps: [Element]) throws(TLCError) -> TLCRun? {
     var run = TLCRun(states: [goal.run.states[0]])
     for step in steps {
-      let (state, level) = (run.states[run.actions.count], run.states.count)
+      let state = run.states[run.actions.count]
+      let level = run.states.count
       let ranked = try space.successors(of: state, by: step.action, level: level).states.filter {
         $0 != state
       }

@@ -34,7 +34,8 @@ package struct TLCShortening {
     for (i, state) in states.enumerated() where state.number ?? i + 1 > i + 1 {
       throw .gap(beforeState: state.number ?? 0)
     }
-    (failure, text) = (behavior.failure ?? .init(.invariant), "")
+    failure = behavior.failure ?? .init(.invariant)
+    text = ""
     do throws(TLCError) {
       try search(states, behavior.failure, model, options, progress)
     } catch .stopped where behavior.failure != nil && states.allSatisfy({ $0.printedText != nil }) {
@@ -66,8 +67,11 @@ package struct TLCShortening {
     failure.conjunct = explanation.conjunct
     shortfall = explanation.shortfall
     text = reduction.best.text(failing: failure, steps: explanation.labels, in: space)
-    (isConfirmed, keepsWrongStep, isOneMinimal) = (true, wanted != nil, reduction.isOneMinimal)
-    (candidates, error) = (reduction.calls, reduction.error == .stopped ? nil : reduction.error)
+    isConfirmed = true
+    keepsWrongStep = wanted != nil
+    isOneMinimal = reduction.isOneMinimal
+    candidates = reduction.calls
+    error = reduction.error == .stopped ? nil : reduction.error
   }
 
   /// The goal of the first run that fails as printed.
@@ -82,7 +86,8 @@ package struct TLCShortening {
 
   /// The rule and the action of the step that `check` blames.
   private static func wrongStep(in text: String, _ options: ReadingOptions) -> [String]? {
-    let (symbols, source) = (TraceSymbols(), ByteSource(bytes: Array(text.utf8), name: "candidate"))
+    let symbols = TraceSymbols()
+    let source = ByteSource(bytes: Array(text.utf8), name: "candidate")
     guard var input = try? TraceInput(sources: [source], options: options, symbols: symbols) else {
       return nil
     }

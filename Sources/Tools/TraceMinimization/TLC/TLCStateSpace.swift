@@ -36,7 +36,8 @@ final class TLCStateSpace {
   init(_ model: TLCModel, mayContinue: @escaping () -> Bool) throws(TLCError) {
     process = try TLCProcess(model, mayContinue: mayContinue)
     let lines = try process.load()
-    (variables, properties) = (lines.text(after: "variable"), lines.text(after: "property"))
+    variables = lines.text(after: "variable")
+    properties = lines.text(after: "property")
     labels = lines.text(after: "action").map { $0.split(separator: " ").joined(separator: " ") }
   }
 

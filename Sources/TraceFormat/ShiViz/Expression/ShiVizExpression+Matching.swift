@@ -57,7 +57,8 @@ private struct Matching {
 
   /// Follows one path until it fails; true if it reaches the end of the program.
   private mutating func run(_ step: Int, _ position: Int, _ text: Span<UInt8>) -> Bool {
-    var (step, position) = (step, position)
+    var step = step
+    var position = position
     while isNew(step, position) {
       switch program[step] {
       case .byte(let set):

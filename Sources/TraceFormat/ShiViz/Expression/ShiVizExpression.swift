@@ -108,7 +108,8 @@ private struct ShiVizExpressionCompiler {
     let split = reserve()
     try append(part)
     if repeats { program.append(.jump(split)) }
-    let (inside, after) = (split + 1, program.count)
+    let inside = split + 1
+    let after = program.count
     program[split] = isLazy ? .split(first: after, second: inside) : .split(first: inside, second: after)
   }
 

@@ -11,7 +11,8 @@ struct DisjointSets {
   }
 
   mutating func unite(_ a: Int, _ b: Int) {
-    let (first, second) = (root(of: a), root(of: b))
+    let first = root(of: a)
+    let second = root(of: b)
     for element in [a, b, first, second] { parents[element] = min(first, second) }
   }
 }

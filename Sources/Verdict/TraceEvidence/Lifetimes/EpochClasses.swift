@@ -27,7 +27,8 @@ struct EpochClasses {
       }
       leaders.append(own)
     }
-    (self.epochs, self.symbols) = (epochs, symbols)
+    self.epochs = epochs
+    self.symbols = symbols
     sets = DisjointSets(count: epochs.count)
     members = epochs.indices.map { [$0] }
     generations = epochs.map { [$0.server: $0.generation...$0.generation] }
@@ -47,7 +48,8 @@ struct EpochClasses {
   func ledTerms(of epoch: Int) -> some Collection<Term> { leaders[root(of: epoch)].keys }
 
   mutating func unite(_ a: Int, _ b: Int) {
-    let (first, second) = (min(root(of: a), root(of: b)), max(root(of: a), root(of: b)))
+    let first = min(root(of: a), root(of: b))
+    let second = max(root(of: a), root(of: b))
     guard first != second else { return }
     sets.unite(first, second)
     members[first] = (members[first] + members[second]).sorted()
@@ -56,12 +58,15 @@ struct EpochClasses {
     generations[first].merge(generations[second]) {
       min($0.lowerBound, $1.lowerBound)...max($0.upperBound, $1.upperBound)
     }
-    (members[second], leaders[second], generations[second]) = ([], [:], [:])
+    members[second] = []
+    leaders[second] = [:]
+    generations[second] = [:]
   }
 
   /// Whether the two classes show different leaders of one term, and neither shows all of them.
   func conflict(_ a: Int, _ b: Int) -> Bool {
-    let (first, second) = (leaders[root(of: a)], leaders[root(of: b)])
+    let first = leaders[root(of: a)]
+    let second = leaders[root(of: b)]
     let (fewer, more) = first.count < second.count ? (first, second) : (second, first)
     return fewer.contains { term, own in
       more[term].map { !$0.isSubset(of: own) && !own.isSubset(of: $0) } ?? false
@@ -80,7 +85,8 @@ struct EpochClasses {
 
   /// Whether one server has an epoch in each of the two classes, with a reset in between that its own lines show or suggest.
   func areAcrossReset(_ a: Int, _ b: Int) -> Bool {
-    let (first, second) = (generations[root(of: a)], generations[root(of: b)])
+    let first = generations[root(of: a)]
+    let second = generations[root(of: b)]
     return first.contains { server, own in second[server].map { !own.overlaps($0) } ?? false }
   }
 
@@ -191,7 +197,8 @@ struct EpochClasses {
     }.sorted { $0[0] < $1[0] }
     for (i, first) in withResets.enumerated() {
       for second in withResets[..<i] {
-        let (a, b) = (distinctClasses(first), distinctClasses(second))
+        let a = distinctClasses(first)
+        let b = distinctClasses(second)
         guard a.count > 1, b.count > 1, a.count == b.count || isLastResort else { continue }
         let pairs = a.count == b.count ? Array(zip(a, b)) : [(a[a.count - 1], b[b.count - 1])]
         // The logs may begin in different lifetimes, which only their elections can show.

@@ -34,7 +34,8 @@ struct EpochDivision {
 
   /// - Parameter numbers: the spans of the cluster, in the order of their creation.
   init(_ numbers: [Int], of spans: [ServerSpan], _ symbols: TraceSymbols) {
-    (self.spans, self.symbols) = (spans, symbols)
+    self.spans = spans
+    self.symbols = symbols
     hasForcedRecovery = numbers.contains { spans[$0].beginning.isForced }
     let byServer = Dictionary(grouping: numbers) { symbols.canonical(spans[$0].key.server) }
     let servers = byServer.sorted { NaturalOrder.isBefore(symbols[$0.key], symbols[$1.key]) }.map {
@@ -90,7 +91,7 @@ struct EpochDivision {
     return epochs.lazy.flatMap(\.spans).flatMap(\.elections.keys).contains { election in
       guard let term = election.term, election.voter == nil else { return false }
       let leader = symbols.canonical(election.leader)
-      return leaders.updateValue(leader, forKey: term) ?? leader != leader
+      return leaders.updateValue(leader, forKey: term).isKnownToDiffer(from: leader)
     }
   }
 

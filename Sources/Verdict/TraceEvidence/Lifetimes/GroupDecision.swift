@@ -24,7 +24,8 @@ struct GroupDecision {
   }
 
   init(_ spans: [ServerSpan], of source: GroupID, removed: Set<ServerID>, symbols: TraceSymbols) {
-    (self.spans, self.symbols) = (spans, symbols)
+    self.spans = spans
+    self.symbols = symbols
     self.removed = Set(removed.map(symbols.canonical))
     placements = spans.map { _ in LifetimeSurvey.Placement(group: source) }
     // The lines that a process logs outside of its groups belong to no cluster.
@@ -39,7 +40,8 @@ struct GroupDecision {
       return
     }
     let separate = SeparateClusters(spans, symbols)
-    (components, clusters) = (separate.components, separate.clusters.map(\.spans))
+    components = separate.components
+    clusters = separate.clusters.map(\.spans)
     if separate.needsServerLogs, symbols.hasServerLogs { symbols.recordServerLogs() }
     let isSourceTaken = separate.clusters.contains { $0.loggedGroup == source }
     var count = 1
@@ -133,7 +135,8 @@ struct GroupDecision {
         symbols.recordServerLogs()
       }
     }
-    let (first, last) = (shown[0], shown[shown.count - 1])
+    let first = shown[0]
+    let last = shown[shown.count - 1]
     return Ends(first: (groups[first], own(first)), last: (groups[last], own(last)))
   }
 

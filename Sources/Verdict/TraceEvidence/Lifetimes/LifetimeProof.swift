@@ -33,9 +33,13 @@ struct LifetimeProof {
     for i in epochs.indices where epochs[i].reset == .blank || epochs[i].reset == .lowerTerm {
       guard let before = epochs[i].previous, Self.wasStandalone(before, epochs, symbols) else { continue }
       standalone.insert(before)
-      (epochs[i].reset, epochs[i].previous) = (nil, nil)
+      epochs[i].reset = nil
+      epochs[i].previous = nil
     }
-    for i in standalone { (epochs[i].reset, epochs[i].previous) = (nil, nil) }
+    for i in standalone {
+      epochs[i].reset = nil
+      epochs[i].previous = nil
+    }
     classes = EpochClasses(epochs, symbols)
     let hasAllLogs = classes.serversWithoutLog.isEmpty
     repeat {

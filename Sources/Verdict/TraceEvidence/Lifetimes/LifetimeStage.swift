@@ -21,7 +21,9 @@ package struct DirectSource: EventSource {
   package var namesProcesses: Bool { false }
 
   package init(source: Int = 0, dialect: SourceDialect, notes: [(source: Int, note: ReadingNote)] = []) {
-    (self.source, self.dialect, self.notes) = (source, dialect, notes)
+    self.source = source
+    self.dialect = dialect
+    self.notes = notes
   }
 }
 
@@ -88,7 +90,8 @@ package struct LifetimeStage<Batch: EventSource> {
       place(&events, from: start, spans)
       return true
     }
-    var (held, heldSpans) = (Array(events[start...]), spans)
+    var held = Array(events[start...])
+    var heldSpans = spans
     let warnings = PackedWarnings(from: &held, &heldSpans)
     waiting.append(Held(events: held, spans: heldSpans, warnings: warnings, batch: batch))
     // A listed log takes the room of many events.
@@ -121,7 +124,9 @@ package struct LifetimeStage<Batch: EventSource> {
 
   private mutating func release() {
     ready = waiting.reversed() + ready
-    (waiting, waitingCount, packedByteCount) = ([], 0, 0)
+    waiting = []
+    waitingCount = 0
+    packedByteCount = 0
   }
 
   private func place(_ events: inout [TraceEvent], from start: Int, _ spans: [Int32]) {

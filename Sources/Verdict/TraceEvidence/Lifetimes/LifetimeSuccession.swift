@@ -22,12 +22,16 @@ struct LifetimeSuccession {
   }
 
   init(earlier: [ServerEpoch], later: [ServerEpoch], founders: [ServerEpoch], symbols: TraceSymbols) {
-    (self.earlier, self.later, self.founders, self.symbols) = (earlier, later, founders, symbols)
+    self.earlier = earlier
+    self.later = later
+    self.founders = founders
+    self.symbols = symbols
   }
 
   /// Whether an epoch starts after another has ended, with the same identity, in the same log or under the same host name.
   static func continues(_ old: ServerEpoch, as new: ServerEpoch, _ symbols: TraceSymbols) -> Bool {
-    let (last, first) = (old.lastSpan, new.spans[0])
+    let last = old.lastSpan
+    let first = new.spans[0]
     guard last.precedes(first), new.spans.prefix(2).contains(where: \.hasStarted) else { return false }
     let names = [old, new].map { $0.spans.compactMap(\.displayName).last }
     if let name = names[0], let other = names[1] { return name == other }
@@ -110,7 +114,8 @@ struct LifetimeSuccession {
     }
     guard running != nil else {
       // Members that are stopped a little late matter only if they had a leader.
-      (split.isOngoing, split.hasStopped) = (false, true)
+      split.isOngoing = false
+      split.hasStopped = true
       return split.leader == nil ? nil : split
     }
     split.isOngoing = !founders.allSatisfy { founder in

@@ -42,7 +42,12 @@ package struct LifetimeSurvey {
   package init(symbols: TraceSymbols) { self.symbols = symbols }
 
   /// Frees the spans, because no event follows.
-  mutating func keepOnlyPlacements() { (spans, current, latest, groups) = ([], [:], nil, [:]) }
+  mutating func keepOnlyPlacements() {
+    spans = []
+    current = [:]
+    latest = nil
+    groups = [:]
+  }
 
   /// Whether `decide()` is needed before the events so far can be placed.
   package var needsDecision: Bool { !undecidedGroups.isEmpty }
@@ -56,7 +61,8 @@ package struct LifetimeSurvey {
     if let latest, latest.group == event.group, latest.key.server == key.server, latest.key.file == key.file,
       latest.key.input == input
     {
-      (key, span) = (latest.key, latest.span)
+      key = latest.key
+      span = latest.span
     } else {
       if symbols.isClusterID(event.group) { key.group = symbols.source(of: event.group) }
       span = current[key]?.span
@@ -95,7 +101,8 @@ package struct LifetimeSurvey {
           if symbols.hasServerLogs, !dialect.reusesIdentities { groups[key.group]?.isDecidedLate = true }
           return previous
         }
-        (counts.resets, resetCount) = (counts.resets + 1, resetCount + 1)
+        counts.resets = counts.resets + 1
+        resetCount = resetCount + 1
       }
     }
     spans.append(ServerSpan(event, key: key, dialect: dialect, beginning: beginning ?? .unseen))

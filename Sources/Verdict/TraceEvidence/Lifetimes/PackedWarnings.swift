@@ -17,7 +17,10 @@ struct PackedWarnings {
   init(from events: inout [TraceEvent], _ spans: inout [Int32]) {
     guard spans.count == events.count else { return }
     let kept = events.indices.filter { !pack(events[$0], at: $0, span: spans[$0]) }
-    if kept.count < events.count { (events, spans) = (kept.map { events[$0] }, kept.map { spans[$0] }) }
+    if kept.count < events.count {
+      events = kept.map { events[$0] }
+      spans = kept.map { spans[$0] }
+    }
   }
 
   private mutating func pack(_ event: TraceEvent, at place: Int, span: Int32) -> Bool {
@@ -70,8 +73,11 @@ struct PackedWarnings {
   /// Puts the warnings back in their places.
   func restore(to events: inout [TraceEvent], _ spans: inout [Int32]) {
     guard !bytes.isEmpty else { return }
-    var (others, otherSpans, offset) = (events[...], spans[...], 0)
-    (events, spans) = ([], [])
+    var others = events[...]
+    var otherSpans = spans[...]
+    var offset = 0
+    events = []
+    spans = []
     while offset < bytes.count {
       let place: Int = number(at: &offset) ?? 0
       while events.count < place {
@@ -97,10 +103,12 @@ struct PackedWarnings {
   }
 
   private func number<Number: FixedWidthInteger>(at offset: inout Int) -> Number? {
-    var (value, shift): (UInt64, UInt64) = (0, 0)
+    var value: UInt64 = 0
+    var shift: UInt64 = 0
     repeat {
       value |= UInt64(bytes[offset] & 0x7f) << shift
-      (offset, shift) = (offset + 1, shift + 7)
+      offset = offset + 1
+      shift = shift + 7
     } while bytes[offset - 1] >= 0x80
     return value == 0 ? nil : Number(truncatingIfNeeded: value - 1)
   }

@@ -42,7 +42,8 @@ struct PeriodDivision {
       }
       period.servers = (period.servers + [log.first.server]).uniqued
       if log.times.upperBound > end {
-        (period.last, period.times) = (log.last, period.times.lowerBound...log.times.upperBound)
+        period.last = log.last
+        period.times = period.times.lowerBound...log.times.upperBound
       }
       periods[periods.count - 1] = period
     }

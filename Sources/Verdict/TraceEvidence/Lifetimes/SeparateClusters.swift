@@ -22,7 +22,8 @@ struct SeparateClusters {
   private let symbols: TraceSymbols
 
   init(_ spans: [ServerSpan], _ symbols: TraceSymbols) {
-    (self.spans, self.symbols) = (spans, symbols)
+    self.spans = spans
+    self.symbols = symbols
     components = []
     let ids = clusterIDs
     let owners = connect(ids)
@@ -80,7 +81,8 @@ struct SeparateClusters {
   /// Connects the spans with one cluster ID, and those that have a server in common and no different IDs.
   private func connect(_ ids: [GroupID?]) -> [Int] {
     var sets = DisjointSets(count: spans.count)
-    var (firstOfID, firstOfServer): ([GroupID: Int], [ServerID: Int]) = ([:], [:])
+    var firstOfID: [GroupID: Int] = [:]
+    var firstOfServer: [ServerID: Int] = [:]
     var idsOfServers: [ServerID: Set<GroupID>] = [:]
     func servers(_ span: Int) -> [ServerID] {
       ([spans[span].key.server] + spans[span].peers).map(symbols.canonical)

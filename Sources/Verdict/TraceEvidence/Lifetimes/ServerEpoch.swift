@@ -47,7 +47,9 @@ struct ServerEpoch {
   private(set) var elections: [Election: Sighting] = [:]
 
   init(of server: ServerID, reset: Reset?, previous: Int?) {
-    (self.server, self.reset, self.previous) = (server, reset, previous)
+    self.server = server
+    self.reset = reset
+    self.previous = previous
   }
 
   var first: ServerLine { ServerLine(server, spans[0].position(of: spans[0].first)) }

@@ -45,7 +45,8 @@ struct ServerSpan {
     private var nanoseconds: Int64
 
     init(_ event: borrowing TraceEvent, order: UInt32) {
-      (number, self.order) = (event.position.line, order)
+      number = event.position.line
+      self.order = order
       nanoseconds = event.time.value?.nanoseconds ?? .min
     }
 
@@ -135,9 +136,13 @@ struct ServerSpan {
   }
 
   init(_ event: borrowing TraceEvent, key: HistoryKey, dialect: SourceDialect, beginning: Beginning) {
-    (self.key, self.dialect, self.beginning, loggedGroup) = (key, dialect, beginning, event.group)
+    self.key = key
+    self.dialect = dialect
+    self.beginning = beginning
+    loggedGroup = event.group
     first = Line(event, order: 0)
-    (last, latest) = (first, first)
+    last = first
+    latest = first
   }
 
   /// Whether the source records what is on disk, so that its starts are never those of a new lifetime.
@@ -163,7 +168,8 @@ struct ServerSpan {
       if report.peer.isKnown { last = line }
       if event.observation.isEmpty { return }
     case .start:
-      (hasStarted, hasRun) = (true, true)
+      hasStarted = true
+      hasRun = true
       extra.recoveredTerm = event.observation.currentTerm.value
       extra.recoveredIndex = event.observation.lastHeldIndex
     case .stop, .crash: hasStopped = true
@@ -171,7 +177,9 @@ struct ServerSpan {
     case .observed: hasSteps = true
     // A process logs this at the instant of its start, so an export may list it first.
     case .roleChanged(.follower) where !event.observation.currentTerm.isKnown: hasSteps = true
-    default: (hasRun, hasSteps) = (true, true)
+    default:
+      hasRun = true
+      hasSteps = true
     }
     last = line
     considerProgress(event, line)
@@ -234,7 +242,8 @@ struct ServerSpan {
     currentLeader = leader
     let election = Election(term: term, leader: leader)
     guard election != latestLeadership else { return }
-    (latestLeadership, knowsLeader) = (election, true)
+    latestLeadership = election
+    knowsLeader = true
     highestLedTerm = max(highestLedTerm, term ?? .zero)
     for shown in [election, Election(leader: leader)] where elections[shown] == nil {
       elections[shown] = line

@@ -88,7 +88,8 @@ struct SurvivorSearch {
       hasAllLogs
         || epochs[other].isLast && !classes.conflict(other, reset) && !classes.conflict(other, before)
     else { return nil }
-    var (lastBefore, after): (Int?, [ServerEpoch.Sighting]) = (nil, [])
+    var lastBefore: Int? = nil
+    var after: [ServerEpoch.Sighting] = []
     for (election, sighting) in epochs[other].elections where classes.isDistinctive(election) {
       let holders = (classes.holders[election] ?? []).filter { $0 != other }
       let isBefore = holders.contains { classes.areUnited($0, before) }
@@ -149,7 +150,8 @@ struct SurvivorSearch {
 
   /// The last line of a server whose leader from before the reset the wiped server follows again, without an election.
   private func continuedLeadership(in other: Int, _ before: Int, _ reset: Int) -> ServerLine? {
-    let (survivor, wiped) = (epochs[other], epochs[reset])
+    let survivor = epochs[other]
+    let wiped = epochs[reset]
     guard classes.areUnited(other, before), let first = wiped.elections.values.map(\.order).min(),
       wiped.elections.allSatisfy({ election, sighting in
         sighting.order > first
@@ -168,7 +170,8 @@ struct SurvivorSearch {
 
   /// The last line of a server that has lines before and after the reset, in a source that orders all its lines.
   private func laterLine(in other: Int, _ reset: Int) -> ServerLine? {
-    let (survivor, start) = (epochs[other], epochs[reset].first.position)
+    let survivor = epochs[other]
+    let start = epochs[reset].first.position
     guard survivor.isLast, survivor.lastSpan.dialect.isOrdered, survivor.first.position.file == start.file,
       survivor.first.position < start, start < survivor.last.position
     else { return nil }
@@ -194,7 +197,8 @@ struct SurvivorSearch {
   /// Followers of some programs log no election, so both durations count from the servers' first starts. A server that logs
   /// elections must show one from after the reset instead.
   private func awaitedRestart(in epoch: Int, _ before: Int, _ reset: Int) -> ServerLine? {
-    let (survivor, founder) = (epochs[epoch], epochs[before])
+    let survivor = epochs[epoch]
+    let founder = epochs[before]
     guard survivor.previous == nil, founder.previous == nil, survivor.beginsEmpty, founder.beginsEmpty,
       survivor.elections.keys.allSatisfy({ $0.term == nil || $0.leader == survivor.server }),
       !classes.conflict(epoch, before), isTimed(epoch, before, reset),
@@ -220,7 +224,8 @@ struct SurvivorSearch {
       classes.peers(of: epoch).reduce(Set()) { $0.union(epochs[$1].peers(classes.symbols)) }.subtracting(
         withReset)
     }
-    let (earlier, later) = (peers(before), peers(reset))
+    let earlier = peers(before)
+    let later = peers(reset)
     let countsSilent = withLines.count > 1 && kind != .restored
     if earlier.intersection(later).contains(where: { countsSilent || withLines.contains($0) }) { return true }
     let hasOtherPeers = !earlier.isEmpty && !later.isEmpty && earlier.isDisjoint(with: later)

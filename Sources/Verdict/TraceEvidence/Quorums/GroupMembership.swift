@@ -12,7 +12,7 @@ package struct GroupMembership {
 
     /// Whether a log with this last entry may hold it.
     package func mayBe(inLogEndingWith last: LogPosition) -> Bool {
-      let isReplaced = index == last.index && term ?? last.term != last.term
+      let isReplaced = index == last.index && term.isKnownToDiffer(from: last.term)
       return index ?? .zero <= last.index && term ?? .zero <= last.term && !isReplaced
     }
 
@@ -111,7 +111,7 @@ package struct GroupMembership {
       if let index = entry.index { certain = max(certain ?? .zero, index) }
     }
     let first = certain ?? .zero
-    let held = entries.filter { $0.index ?? first >= first && $0.mayBe(inLogEndingWith: last) }
+    let held = entries.filter { $0.index.mayBeAtLeast(first) && $0.mayBe(inLogEndingWith: last) }
     return (held.map(\.configuration).uniqued, certain != nil)
   }
 }

@@ -47,7 +47,8 @@ struct LateConfigurations {
       logEnd = logEnd ?? (state.role == .known(.leader) ? state.lastHeldIndex : nil)
     }
     if !awaitsApplication {
-      let hasSuccessor = event.message.map { $0.body.isReplication && $0.term.value ?? term > term } ?? false
+      let hasSuccessor =
+        event.message.map { $0.body.isReplication && $0.term.value.isKnownAbove(term) } ?? false
       if stateCount > 1 || state.configuration.isKnown || hasSuccessor && isAnnounced { isOpen = false }
     } else if case .applied(let entry) = event.kind, let logEnd, entry.index > logEnd {
       isOpen = false

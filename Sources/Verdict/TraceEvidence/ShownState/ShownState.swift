@@ -256,7 +256,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
     guard vote.isGranted, !vote.isPreVote else { return }
     resume()
     if let after = event.termAfter {
-      guard vote.term.value ?? after == after else { return }
+      guard vote.term.value.mayEqual(after) else { return }
     } else if let term = vote.term.value {
       guard election.enterUnlessOlder(term, vote.candidate == event.server ? .ownCampaign : .otherServer)
       else { return }

@@ -246,7 +246,7 @@ package struct CarriedLog: Sendable {
     else { return }
     dropDoubted()
     let isAfterKnownEntries = shown.runs.last?.indices.upperBound ?? .zero < previous.index
-    guard isAfterKnownEntries, shown.end.value ?? previous.index >= previous.index else { return }
+    guard isAfterKnownEntries, shown.end.value.mayBeAtLeast(previous.index) else { return }
     shown.hold(LogEntry(index: previous.index, term: .known(previous.term)))
   }
 
@@ -271,7 +271,7 @@ package struct CarriedLog: Sendable {
     let hidesSnapshot = index < event.observation.snapshotIndex.value ?? .zero
     if hidesSnapshot {
       doubt = .zero
-    } else if last.term.value ?? .zero > .zero {
+    } else if last.term.value.isKnownAbove(.zero) {
       doubt = nil
     }
   }
@@ -297,7 +297,7 @@ package struct CarriedLog: Sendable {
     isUntouched = false
     let isBeyondEnd = endMaximum.map { entry.index > $0 } ?? false
     let hasOtherTerm =
-      entry.term.value ?? .zero > .zero && !(limit ?? shown)[entry.index].term.agrees(with: entry.term)
+      entry.term.value.isKnownAbove(.zero) && !(limit ?? shown)[entry.index].term.agrees(with: entry.term)
     if isBeyondEnd || hasOtherTerm {
       change.isUnexplained = doubt == nil
       let led = lastInOffice.flatMap { $0.term < entry.term.value ?? .zero ? $0.line : nil }

@@ -25,7 +25,7 @@ package struct Office {
   mutating func follow(_ event: TraceEvent, wonTerm: Term?) {
     let showsTerm = event.observation.currentTerm == .known(term)
     let isConfirmed = event.shownRole == .leader && event.termAfter ?? wonTerm == term
-    isHeld = isConfirmed || isHeld && event.shownRole ?? .leader == .leader && !event.mayLeave(term)
+    isHeld = isConfirmed || isHeld && event.shownRole.mayEqual(.leader) && !event.mayLeave(term)
     guard showsTerm else { return }
     if let last = event.observation.lastHeldIndex, longest.map({ last > $0.value.last }) ?? true {
       boxedLongest = Indirect(wrappedValue: Cited((last, event.observation.logEnd), by: event))

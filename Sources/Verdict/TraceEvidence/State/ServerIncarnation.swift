@@ -99,7 +99,7 @@ package struct ServerIncarnation {
 
   private mutating func followCampaign(_ event: TraceEvent) {
     if let term = candidacy?.value,
-      role ?? .candidate != .candidate || event.mayLeave(term) && !event.isBareOwnVote
+      role.isKnownToDiffer(from: .candidate) || event.mayLeave(term) && !event.isBareOwnVote
     {
       candidacy = nil
     }

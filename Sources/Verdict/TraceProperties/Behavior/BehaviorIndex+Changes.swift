@@ -21,7 +21,7 @@ extension BehaviorIndex {
       }
     }
     guard let commit = leader.observation.commitIndex.value, !new.isJoint,
-      commit == .zero || leader.entry(at: commit)?.term.value ?? act.term < act.term
+      commit == .zero || (leader.entry(at: commit)?.term.value).isKnownBelow(act.term)
     else { return nil }
     return (.noCommitInTerm(act.term), election(of: act.server, in: act.term, through: act.step))
   }

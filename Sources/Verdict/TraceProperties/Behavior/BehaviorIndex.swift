@@ -46,7 +46,8 @@ struct BehaviorIndex {
   private let isExcerpt: Bool
 
   init(_ behavior: CheckedBehavior, configurations: [ConfigurationID: Configuration]) {
-    (states, self.configurations) = (behavior.states, configurations)
+    states = behavior.states
+    self.configurations = configurations
     group = behavior.states.lazy.compactMap(\.events.first).first?.group ?? TraceSymbols.defaultGroup
     firstGap = behavior.states.firstIndex(where: \.followsGap)
     configurationEntries = behavior.configurationEntries
@@ -82,7 +83,8 @@ struct BehaviorIndex {
   }
 
   private mutating func add(_ change: ServerChange) {
-    let (before, after) = (change.before, change.after)
+    let before = change.before
+    let after = change.after
     guard let act = act(of: change) else { return }
     func becomes(_ role: Role) -> Bool { after.has(role) && !(before.has(role) && change.keepsTerm) }
     if !change.keepsTerm { arrivals[act.term, default: []].append(act) }
@@ -163,7 +165,7 @@ struct BehaviorIndex {
   /// Whether a leader moves alone into a term that another server has begun, and still leads.
   func keepsOffice(_ change: ServerChange, _ act: Act) -> Bool {
     let staysLeader = change.before.has(.leader) && change.after.has(.leader)
-    guard staysLeader, change.before.shownTerm ?? act.term < act.term, changes[act.step].count == 1 else {
+    guard staysLeader, change.before.shownTerm.isKnownBelow(act.term), changes[act.step].count == 1 else {
       return false
     }
     return arrivals[act.term]?.contains { $0.step < act.step } == true

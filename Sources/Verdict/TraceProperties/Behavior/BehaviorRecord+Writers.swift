@@ -83,7 +83,7 @@ extension BehaviorIndex {
     return states[1..<finding.step].filter {
       $0[finding.server]?.has(isElection ? .candidate : .leader) == true
     }
-    .flatMap(\.differences).filter { $0.owner == owner && $0.part ?? part == part && $0.variable != "pc" }
+    .flatMap(\.differences).filter { $0.owner == owner && $0.part.mayEqual(part) && $0.variable != "pc" }
     .map(\.variable).uniqued
   }
 

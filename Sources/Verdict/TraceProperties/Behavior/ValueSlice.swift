@@ -86,11 +86,15 @@ package struct ValueSlice {
 
   /// The earlier steps on which a step may depend, each with a weight of at most 1.
   private func sources(of place: Int) -> [(place: Int, weight: Double)] {
-    let (step, isLast) = (steps[place], place == steps.count - 1)
+    let step = steps[place]
+    let isLast = place == steps.count - 1
     let shapes = Set(step.writes.map(\.shape))
-    var (overwritten, removed, recency) = (Set<String>(), step.removed, 1.0)
+    var overwritten = Set<String>()
+    var removed = step.removed
+    var recency = 1.0
     return (0..<place).reversed().compactMap { earlier in
-      var (best, isOwn) = (0.0, false)
+      var best = 0.0
+      var isOwn = false
       for write in steps[earlier].writes {
         if let added = write.added, removed.remove(added) != nil { best = max(best, 0.95) }
         guard !overwritten.contains(write.leaf) else { continue }

@@ -7,7 +7,8 @@ extension RunSteps {
     let times = all.compactMap { line(of: $0)?.time?.nanoseconds }
     guard times.count == all.count else { return nil }
     var latest: [ServerID: Int64] = [:]
-    for (step, time) in zip(all, times) where latest.updateValue(time, forKey: step.server) ?? time > time {
+    for (step, time) in zip(all, times) where latest.updateValue(time, forKey: step.server).isKnownAbove(time)
+    {
       return nil
     }
     let timed = all.indices.sorted { times[$0] < times[$1] }.map { all[$0] }

@@ -93,7 +93,10 @@ extension PropertyDescription {
   /// Describes a property in other words, for `ReportContext.describe`.
   public init(name: EarlyPropertyName, sentence: String, reference: String, why: String, needs: [String]) {
     self.init(PropertyKind(name))
-    (self.sentence, self.reference, self.why, self.needs) = (sentence, reference, why, needs)
+    self.sentence = sentence
+    self.reference = reference
+    self.why = why
+    self.needs = needs
   }
 }
 

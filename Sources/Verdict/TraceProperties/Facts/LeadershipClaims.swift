@@ -100,7 +100,8 @@ struct LeadershipClaims {
     }
     return Array(
       rivals.sorted { a, b in
-        let (first, second) = (symbols[a.group], symbols[b.group])
+        let first = symbols[a.group]
+        let second = symbols[b.group]
         return first == second ? a.term < b.term : NaturalOrder.isBefore(first, second)
       }.prefix(Self.maximum))
   }

@@ -25,10 +25,15 @@ struct NamelessServers {
   func identify(voterOf clash: Clash, _ symbols: TraceSymbols) {
     let (voter, candidates): (ServerID, [ServerID])
     switch clash {
-    case .twoVotes(let server, let a, let b, _): (voter, candidates) = (server, [a, b])
-    case .voteForgotten(let server, let given, let now?, _): (voter, candidates) = (server, [given, now])
+    case .twoVotes(let server, let a, let b, _):
+      voter = server
+      candidates = [a, b]
+    case .voteForgotten(let server, let given, let now?, _):
+      voter = server
+      candidates = [given, now]
     case .candidateVotesForOther(let server, let votedFor?, _):
-      (voter, candidates) = (server, [server, votedFor])
+      voter = server
+      candidates = [server, votedFor]
     default: return
     }
     guard symbols.isNamedByFile(voter), candidates.contains(where: { isSame($0, voter, symbols) }),

@@ -39,7 +39,8 @@ struct Suspicions {
       }
     }
     report.setbacks = regressions.unreported(by: violations, lifetimes).sorted { a, b in
-      let (first, second) = (symbols.sortingName(a.server), symbols.sortingName(b.server))
+      let first = symbols.sortingName(a.server)
+      let second = symbols.sortingName(b.server)
       return first == second ? a.position < b.position : first < second
     }
     ruling.frame = report

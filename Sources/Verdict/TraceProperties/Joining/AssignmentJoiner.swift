@@ -14,7 +14,9 @@ struct AssignmentJoiner {
 
     init?(_ event: TraceEvent) {
       guard let term = event.observation.currentTerm.value else { return nil }
-      (self.term, role, vote) = (term, Observed(event.shownRole), event.observation.votedFor)
+      self.term = term
+      role = Observed(event.shownRole)
+      vote = event.observation.votedFor
     }
   }
 

@@ -21,11 +21,11 @@ struct EntrywiseCommit: HalfStep {
   }
 
   mutating func take(_ event: TraceEvent) -> HalfStepProgress {
-    guard event.termAfter ?? term == term else { return .isAnotherStep }
+    guard event.termAfter.mayEqual(term) else { return .isAnotherStep }
     switch event.kind {
     case .applied(let entry) where entry.index <= reached: return .continues
     case .observed, .snapshotTaken, .persisted, .clientReturned:
-      return event.shownCommit ?? reached == reached ? .continues : .isAnotherStep
+      return event.shownCommit.mayEqual(reached) ? .continues : .isAnotherStep
     case .committed(let commit) where commit.index == reached.next:
       reached = commit.index
       unprovenHabit = .commitForEachEntry

@@ -36,7 +36,7 @@ struct LateStepDown: HalfStep {
     }
     let hasLeftTerm = reachedTerm > oldTerm
     note(event)
-    let showsFollower = event.kind == .observed && stated != nil && event.shownRole ?? .follower == .follower
+    let showsFollower = event.kind == .observed && stated != nil && event.shownRole.mayEqual(.follower)
     guard event.kind == .roleChanged(.follower) || beginsWithVote && showsFollower else {
       return event.mayHandleRequest ? .continues : .isAnotherStep
     }

@@ -18,7 +18,8 @@ struct ContinuedProgress {
   /// The progress of the server's next process.
   var restarted: ContinuedProgress {
     var next = ContinuedProgress()
-    (next.oldCommit, next.oldApplied) = (commit, applied ?? oldApplied)
+    next.oldCommit = commit
+    next.oldApplied = applied ?? oldApplied
     return next
   }
 
@@ -27,14 +28,19 @@ struct ContinuedProgress {
     switch event.kind {
     case .applied(let entry): return apply(entry.index, at: event.position)
     case .committed(let advance): return commit(advance.index, at: event.position)
-    case .snapshotInstalled: (oldCommit, oldApplied) = (nil, nil)
+    case .snapshotInstalled:
+      oldCommit = nil
+      oldApplied = nil
     default: oldCommit = nil
     }
     return nil
   }
 
   private mutating func commit(_ index: LogIndex, at line: SourcePosition) -> SourcePosition? {
-    defer { (commit, oldCommit) = (index, nil) }
+    defer {
+      commit = index
+      oldCommit = nil
+    }
     if let oldCommit, index > oldCommit {
       continuedCommit = (index, line)
       return nil
@@ -46,13 +52,17 @@ struct ContinuedProgress {
 
   private mutating func apply(_ index: LogIndex, at line: SourcePosition) -> SourcePosition? {
     if index == oldApplied?.next, index != applied?.next {
-      (oldApplied, continuedApply) = (index, continuedApply ?? line)
+      oldApplied = index
+      continuedApply = continuedApply ?? line
       return nil
     }
     defer { applied = index }
     guard let last = oldApplied else { return nil }
     // The running process has caught up, so later lines cannot be told apart.
-    if index > last { (oldApplied, continuedApply) = (nil, nil) }
+    if index > last {
+      oldApplied = nil
+      continuedApply = nil
+    }
     // If the new process applies entries after that commit, the commit was its own.
     if continuedApply == nil { continuedCommit = nil }
     return continuedApply.take()

@@ -63,7 +63,8 @@ struct KilledInstances {
     }
     if !dialect.isComplete, isMessageOfOldProcess(event, slot) {
       note(event, slot)
-      (servers[slot].inherited, servers[slot].oldRequestTerm) = (PendingRequests(), nil)
+      servers[slot].inherited = PendingRequests()
+      servers[slot].oldRequestTerm = nil
     }
     if servers[slot].old != nil, servers[slot].commitLimit != nil { raiseCommitLimit(event, slot) }
     // A vote shows the server's term too.
@@ -136,7 +137,7 @@ struct KilledInstances {
     }
     guard let current = server.current else { return false }
     // An unknown commit index matches any other.
-    let isOldState = shown.term == old.term && shown.commit ?? old.commit == old.commit ?? shown.commit
+    let isOldState = shown.term == old.term && shown.commit.agrees(with: old.commit)
     // The timer of the old process may fire once more.
     let oldCampaigns = { (state: State) in state.role == .candidate && state.term == old.term.next }
     // The term falls when the lines switch from one process to the other.

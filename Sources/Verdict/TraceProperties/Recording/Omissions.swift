@@ -28,7 +28,7 @@ struct Omissions: Sendable {
   }
 
   mutating func add(of server: ServerID, after start: SourcePosition?, before end: SourcePosition) {
-    if ranges.first?.server ?? server != server { isHabit = true }
+    if (ranges.first?.server).isKnownToDiffer(from: server) { isHabit = true }
     let latest = ranges.lastIndex { $0.server == server && $0.end.file == end.file }
     if ranges.count >= Self.rangeMaximum, let latest { return ranges[latest].end = end }
     ranges.append(Range(server: server, start: start, end: end))
@@ -43,7 +43,7 @@ struct Omissions: Sendable {
 
   /// Whether a server's log may have changed without a line, at a line or before the next one.
   func mayFollow(_ line: SourcePosition, of server: ServerID) -> Bool {
-    isHabit || ranges(of: server, endingAfter: line).contains { $0.start ?? line <= line }
+    isHabit || ranges(of: server, endingAfter: line).contains { $0.start.mayBeAtMost(line) }
   }
 
   /// Whether a proof may rest on a log that has changed without a line.

@@ -9,7 +9,7 @@ extension CheckReport {
     guard let first = conformance?.refutations.first, leadingLayer != .facts || violations.isEmpty else {
       return nil
     }
-    guard leadingLayer == nil, conformance?.checkedMessages ?? 0 > 0,
+    guard leadingLayer == nil, (conformance?.checkedMessages).isKnownAbove(0),
       let line = violations.first?.firstUnexplained,
       line.file == first.position.file
     else { return first }

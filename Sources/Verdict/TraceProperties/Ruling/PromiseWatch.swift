@@ -35,7 +35,7 @@ struct PromiseWatch {
     hasPromisedLines = true
     if dialect.isFromPrints { isPrinted = true }
     if event.shownRole != nil { showsRoles = true }
-    if event.observation.lastLogIndex.value ?? .zero > .zero { showsEntries = true }
+    if event.observation.lastLogIndex.value.isKnownAbove(.zero) { showsEntries = true }
     if let index = event.observation.commitIndex.value { note(commit: index) }
     if let index = event.message?.body.commit { note(commit: index) }
   }

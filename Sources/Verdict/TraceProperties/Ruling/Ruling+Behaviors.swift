@@ -32,7 +32,8 @@ extension Ruling {
       return
     }
     // Without the messages, the replay counts the votes and entries that servers still have, but they may have lost some since.
-    let (showsVotes, showsMessages) = (behavior.showsVotes, behavior.showsMessages)
+    let showsVotes = behavior.showsVotes
+    let showsMessages = behavior.showsMessages
     guard !showsVotes || !showsMessages else { return }
     let index = BehaviorIndex(behavior, configurations: frame.configurations)
     let confirmed = Set(
@@ -172,14 +173,14 @@ extension CheckedBehavior {
   /// Whether the states have something that only Raft has; many protocols have an epoch, a leader or a log, and other rules.
   package var resemblesRaft: Bool {
     let term = usedVariables["currentTerm"] ?? ""
-    let (isTerm, isRaftsTerm) = (term.mentions("term"), term.mentions("currentterm"))
+    let isTerm = term.mentions("term")
+    let isRaftsTerm = term.mentions("currentterm")
     return states.isEmpty
       || states.contains { state in
         state.events.contains { $0.kind.message != nil }
           || state.servers.contains { server in
-            let (hasRole, hasEntry) = (
-              server.observation.role.isKnown, server.log?.last?.term.isKnown == true
-            )
+            let hasRole = server.observation.role.isKnown
+            let hasEntry = server.log?.last?.term.isKnown == true
             return server.has(.candidate) || server.shownVote != nil || hasRole && (hasEntry || isTerm)
               || isRaftsTerm && (hasEntry || server.observation.votedFor.isKnown)
           }

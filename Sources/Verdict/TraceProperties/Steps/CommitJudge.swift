@@ -15,7 +15,7 @@ struct CommitJudge {
   init(_ step: RecordedStep) {
     self.step = step
     guard judge.record.kinds.firstGap != nil, step.after.leads else { return }
-    self.step.beginning = step.past.first { judge.log(at: $0).end ?? index < index }
+    self.step.beginning = step.past.first { judge.log(at: $0).end.isKnownBelow(index) }
   }
 
   /// Rule 5, for a server that does not lead.
@@ -146,7 +146,7 @@ struct CommitJudge {
       let state = judge.record[place]
       if state.deed == .sendsVoteRequest, let claim = state.quoted { return (place, LogEnd(claim)) }
       let log = judge.log(at: place)
-      guard let end = log.end, !state.leads || log.last?.term ?? term < term else { return nil }
+      guard let end = log.end, !state.leads || (log.last?.term).isKnownBelow(term) else { return nil }
       return (place, LogEnd(index: .known(end), term: Observed(log.last?.term)))
     }
     guard let elected = ends.min(by: { $0.end.index.value ?? .zero < $1.end.index.value ?? .zero }) else {
@@ -254,7 +254,7 @@ struct CommitJudge {
     return later.contains { place in
       let log = judge.log(at: place)
       let isStated = judge.record[place].statesLog && !judge.record[place].isRestart
-      return isStated && log.term(at: entry.index) ?? entry.term < entry.term
+      return isStated && log.term(at: entry.index).isKnownBelow(entry.term)
     }
   }
 

@@ -127,7 +127,7 @@ struct PromiseJudge {
   }
 
   private func nextVote(after given: ServerID) -> Place? {
-    rest.first { judge.record[$0].votedFor ?? given != given }
+    rest.first { judge.record[$0].votedFor.isKnownToDiffer(from: given) }
   }
 
   private func votesAgain(for candidate: ServerID) -> Bool {

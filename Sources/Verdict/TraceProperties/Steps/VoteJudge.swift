@@ -68,7 +68,8 @@ struct VoteJudge {
     return step.precedes(office.election)
       || isNeeded(by: candidate) { voter in
         let log = judge.record.vote(of: voter, for: candidate, in: term).flatMap { judge.log(at: $0).last }
-        return log?.term ?? term < term && UpToDateVote.judge(candidate: offered, voter: log) == .contradicted
+        return (log?.term).isKnownBelow(term)
+          && UpToDateVote.judge(candidate: offered, voter: log) == .contradicted
       }
   }
 

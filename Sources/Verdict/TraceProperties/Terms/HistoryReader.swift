@@ -197,7 +197,7 @@ struct HistoryReader {
 
   private mutating func ask(_ request: Message, _ event: TraceEvent, _ state: inout RecordedState) {
     if case .requestVoteRequest(let body) = request.body {
-      guard reach(request.term.value, by: event, &state), state.role ?? .candidate == .candidate else {
+      guard reach(request.term.value, by: event, &state), state.role.mayEqual(.candidate) else {
         return
       }
       state.deed = .sendsVoteRequest

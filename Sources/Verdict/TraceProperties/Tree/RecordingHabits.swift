@@ -101,6 +101,6 @@ struct RecordingHabits: Sendable {
 
   private mutating func noteStepDown(into term: Term?, _ context: EventContext) {
     guard context.state.before.role == .leader, let led = context.state.before.office?.term else { return }
-    if term ?? led > led { hasSilentStepDown = true }
+    if term.isKnownAbove(led) { hasSilentStepDown = true }
   }
 }

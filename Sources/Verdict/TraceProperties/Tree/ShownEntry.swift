@@ -66,7 +66,7 @@ extension EventContext {
       forEach(of: request.entries.entries, after: dialect.showsMessages ? nil : request.previous, line, body)
     case .appendEntriesResponse(let response) where dialect.showsMessages:
       guard let request = state.acceptedRequest(by: event), var first = request.value.entries.entries.first,
-        response.matchIndex.value ?? first.index >= first.index, let leader = message.destination.value
+        response.matchIndex.value.mayBeAtLeast(first.index), let leader = message.destination.value
       else { return }
       first.payload = .unknown
       let source = ShownEntry.Source.request(from: leader, state.answered?.message.term ?? .unknown)

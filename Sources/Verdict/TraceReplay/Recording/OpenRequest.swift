@@ -20,5 +20,5 @@ extension OpenRequest {
   var acknowledged: Promises.Entry? { value.acknowledged }
   var term: Term { message.term.value ?? .zero }
   var append: AppendEntriesRequest? { message.body.append }
-  var hasEntries: Bool { append?.entries.count.value ?? 0 > 0 }
+  var hasEntries: Bool { (append?.entries.count.value).isKnownAbove(0) }
 }

@@ -12,7 +12,10 @@ struct SentMessages {
     let message: Message
     let mixed: UInt64
 
-    init(message: Message) { (self.message, mixed) = (message, message.mixed) }
+    init(message: Message) {
+      self.message = message
+      mixed = message.mixed
+    }
 
     static func == (a: Key, b: Key) -> Bool { a.mixed == b.mixed && a.message == b.message }
 

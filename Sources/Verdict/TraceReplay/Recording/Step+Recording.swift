@@ -121,7 +121,7 @@ extension Step {
       if !kinds.showsLogs, commit.index > process.log.last ?? commit.index { loseEnd() }
     case .logTruncated where !rollsBack: allowForStepDown()
     case .entriesAppended(let batch):
-      if let own = implied.term, batch.entries.last?.term.value ?? own > own { allowForStepDown() }
+      if let own = implied.term, (batch.entries.last?.term.value).isKnownAbove(own) { allowForStepDown() }
     default: break
     }
   }

@@ -64,7 +64,7 @@ public struct ConformanceResult: Sendable {
   /// Derives the count and the status from all refutations and the number of tested requirements.
   package mutating func settleStatus() {
     refutationCount = refutations.totalCount
-    let isExplained = facts > 0 && partial?.unexplainedCount ?? 0 == 0
+    let isExplained = facts > 0 && (partial?.unexplainedCount).mayEqual(0)
     status = refutationCount > 0 ? .violates : isExplained ? .conforms : .inconclusive
   }
 

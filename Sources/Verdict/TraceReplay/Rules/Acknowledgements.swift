@@ -98,7 +98,7 @@ extension Step {
     if server.hasEveryMessage, let match, term == server.following.term { checkWithinRequests(match, latest) }
     guard acceptsEntries,
       let request = answered.lazy.compactMap(\.append).min(by: { $0.reach ?? .zero < $1.reach ?? .zero }),
-      let reach = request.reach, match ?? reach >= reach
+      let reach = request.reach, match.mayBeAtLeast(reach)
     else { return }
 
     let witness = event.witness(sentStatement)

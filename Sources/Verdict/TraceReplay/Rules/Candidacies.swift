@@ -18,7 +18,7 @@ extension Step {
 
   func campaign(from term: Term, to shown: Term) {
     // The campaign may also follow the term of the last message, which can be any term if it is not shown.
-    let followsMessage = process.cause.map { $0.value.term.value?.next ?? shown == shown } ?? false
+    let followsMessage = process.cause.map { ($0.value.term.value?.next).mayEqual(shown) } ?? false
     let showsEachTerm =
       showsEveryCause && kinds.showsRoles || implied.loggedTerm != nil
     if shown != term.next, !followsMessage, showsEachTerm {

@@ -203,7 +203,7 @@ extension Step {
 
   private func checkMatched(_ commit: LogIndex, _ term: Term) {
     // With an entry of the leader's term, the whole log matches the leader's.
-    guard state.lastLogTerm.value ?? term < term, commit <= state.lastLogIndex.value ?? .zero,
+    guard state.lastLogTerm.value.isKnownBelow(term), commit <= state.lastLogIndex.value ?? .zero,
       commit > max(carried.after.commitIndex?.value ?? .zero, ownCommit), term == server.following.term,
       commit >= server.firstNewIndex
     else { return }
@@ -216,7 +216,7 @@ extension Step {
         unfounded.finding(for: commit, effect: event.witness(.commitIs(commit))), in: term)
     }
     let found = finding(.commitIs(commit), missOfBound(bound, commit, isAnnounced: true))
-      .triggered(by: process.inputs.request { $0.leaderCommit.value ?? commit >= commit })
+      .triggered(by: process.inputs.request { $0.leaderCommit.value.mayBeAtLeast(commit) })
     recordUnlessAlone(
       found.violating(.committedBeyondVerified(event.server, commit, term, verified: bound)), in: term)
   }

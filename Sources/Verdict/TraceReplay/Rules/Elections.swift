@@ -25,7 +25,7 @@ extension Step {
     if term == Term(1) { noteFounding(claimed) }
     if let claimed { checkAgainstMessages(claimed, in: term) }
     server.campaigns[k].request = event.witness(sentStatement)
-    if group.understated[event.server]?.term != term, own ?? claimed == claimed {
+    if group.understated[event.server]?.term != term, own.mayEqual(claimed) {
       server.campaigns[k].lastLog = claimed
     }
     if server.campaigns[k].isWhole { server.campaigns[k].moment = moment }

@@ -77,7 +77,9 @@ extension Step {
   func replicate(_ message: Message, to peer: ServerID, _ k: Int) {
     let term = server.campaigns[k].term
     // A server whose state shows that it does not lead is reported for that.
-    if implied.term == term, implied.role ?? .leader != .leader, server.campaigns[k].leads == nil { return }
+    if implied.term == term, implied.role.isKnownToDiffer(from: .leader), server.campaigns[k].leads == nil {
+      return
+    }
     lead(k, sentStatement)
     let request = message.body.append
     noteSent((request.map(\.reach) ?? message.body.commit) ?? LogIndex(.max), to: peer, k)
@@ -104,7 +106,7 @@ extension Step {
     // It is enough to check the last entry of an earlier term and the first entry of the leader's own term.
     let previous = request.prevLog.value
     let older =
-      entries.last { $0.term.value ?? term < term }?.position.value
+      entries.last { $0.term.value.isKnownBelow(term) }?.position.value
       ?? previous.flatMap { $0.term < term && $0.term > .zero ? $0 : nil }
     let own = previous?.term == term ? previous : entries.first { $0.term == .known(term) }?.position.value
     if older != nil || own != nil { tested() }

@@ -61,14 +61,15 @@ extension Step {
     let own = process.log.knownTerm(at: index)
     if let own, let term, own != term {
       let isRequested = process.pending != nil || process.pendingSnapshot != nil
-      let isReplaced = replacement.map { $0.knownTerm(at: index) ?? term == term } ?? false
+      let isReplaced = replacement.map { $0.knownTerm(at: index).mayEqual(term) } ?? false
       guard implied.role != .leader, isReplaced || rollsBack && isRequested else {
         return refuteEnd([missOfUnsent(.term(term), expected: .term(own))])
       }
       process.log = (isReplaced ? replacement : nil) ?? ShownLog()
       if process.pending?.reach == index { process.pending?.advance(to: index) }
-    } else if let replacement, process.pending?.reach ?? index == index {
-      let isStillOwn = own != nil && term != nil && replacement.knownTerm(at: index) ?? own != own
+    } else if let replacement, (process.pending?.reach).mayEqual(index) {
+      let isStillOwn =
+        own != nil && term != nil && replacement.knownTerm(at: index).isKnownToDiffer(from: own)
       if !isStillOwn { process.log.keepEntries(sharedWith: replacement) }
     }
     process.log.setEnd(index, term: term)

@@ -119,7 +119,7 @@ extension Step {
     guard let old, !symbols[old].hasVoters(of: symbols[report.configuration]) else { return }
     let previous = server.campaigns[k].lastChangeOfVoters
     server.campaigns[k].lastChangeOfVoters = change(report)
-    guard isAfter, let index = previous?.index, state.commitIndex.value ?? writtenCommit ?? index < index
+    guard isAfter, let index = previous?.index, (state.commitIndex.value ?? writtenCommit).isKnownBelow(index)
     else { return }
     let found = finding(
       .configurationIs(report.configuration), missOfEarlyChange(after: index), because: [previous?.witness])

@@ -33,7 +33,7 @@ extension Step {
   /// Whether the message may come from a task that is left over from a term that the server has led.
   private func isLeftOver(_ message: Message, _ own: Term) -> Bool {
     guard message.body.comesFromLeader, let term = message.term.value else { return false }
-    let hasEnded = term < own || term == own && implied.role ?? .leader != .leader
+    let hasEnded = term < own || term == own && implied.role.isKnownToDiffer(from: .leader)
     guard hasEnded else { return false }
     let hasLed = server.knownCampaign(term).map { server.campaigns[$0].leads != nil } ?? false
     return hasLed || term < process.firstShownTerm || term <= server.forgottenTerm ?? .zero
@@ -86,7 +86,7 @@ extension Step {
       has(.untracedVoteAnswers)
       && [.requestVoteResponse, .preVoteResponse, .timeoutNow].contains(message.body.type)
     guard dialect.showsMessages, !isUntraced, let sender = slot(of: message.source),
-      let since = withServer(sender, { $0.seenSince }), message.term.value ?? since > since,
+      let since = withServer(sender, { $0.seenSince }), message.term.value.isKnownAbove(since),
       let wasSent = shared.sent.contains(message)
     else { return }
     tested()

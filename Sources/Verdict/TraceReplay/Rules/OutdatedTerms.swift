@@ -28,7 +28,7 @@ package struct OutdatedTerms {
 
     /// Whether the server may have raised its commit index to a value after a term, as a follower or as a leader.
     fileprivate func mayHaveLearned(_ commit: LogIndex, after term: Term) -> Bool {
-      commit <= leaderCommit || campaignTerm ?? term > term
+      commit <= leaderCommit || campaignTerm.isKnownAbove(term)
     }
 
     fileprivate mutating func announce(_ commit: LogIndex, in term: Term) {

@@ -286,7 +286,7 @@ extension Step {
     guard let cut = process.truncation.take(), let held = server.promises.held, held.kind == .acknowledged,
       held.restart == nil
     else { return }
-    let isShort = answered.allSatisfy { $0.term == term && $0.append?.reach ?? held.index < held.index }
+    let isShort = answered.allSatisfy { $0.term == term && ($0.append?.reach).isKnownBelow(held.index) }
     let isInHandler = request.line.position < cut.position && held.witness.position < request.line.position
     guard isShort, isInHandler, held.term == term, cut.value <= held.index else { return }
     let refutation = Refutation(

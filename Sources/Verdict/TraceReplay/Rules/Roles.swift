@@ -120,7 +120,7 @@ extension Step {
     {
       var leadsAgain = false
       if case .becameLeader(let led)? = process.lines.role?.statement, role.value == .leader {
-        leadsAgain = term ?? led > led
+        leadsAgain = term.isKnownAbove(led)
       }
       if leadsAgain || role.isOutsideElection {
         let miss = NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(role.value))
@@ -188,7 +188,7 @@ extension Step {
   ///
   /// - Returns: whether the message can be compared with its sender's state as leader.
   func checkSenderIsLeader(_ message: Message, hasOwnTerm: Bool) -> Bool {
-    if hasOwnTerm, implied.role ?? .leader == .leader { return true }
+    if hasOwnTerm, implied.role.mayEqual(.leader) { return true }
     guard hasOwnTerm || process.hasNeverLed else { return false }
     tested()
     refuseNonLeader(

@@ -135,7 +135,7 @@ extension Step {
       let isEmpty =
         state.lastLogIndex == .known(.zero) && replica.lastWrite != nil && server.promises.disk.logsWrites
       // A server that starts in term 0 may have been wiped, which is a different fault.
-      let hasDisk = state.currentTerm.value ?? .zero > .zero
+      let hasDisk = state.currentTerm.value.isKnownAbove(.zero)
       if hasDisk, event.recoveredIndex.map({ $0 < index }) ?? isEmpty { replica.proof = event.startWitness }
     } else if !event.mayWriteOrReplace(index, of: term) {
       guard let durable = state.durableIndex.value else { return }
@@ -168,8 +168,8 @@ extension TraceEvent {
   /// Whether the event may write, remove or replace the entry that the leader of a term committed at an index.
   fileprivate func mayWriteOrReplace(_ index: LogIndex, of term: Term) -> Bool {
     switch kind {
-    case .persisted(let write): write.lastLogIndex.value ?? index >= index
-    case .entriesAppended(let batch): batch.entries.first?.index ?? index <= index
+    case .persisted(let write): write.lastLogIndex.value.mayBeAtLeast(index)
+    case .entriesAppended(let batch): (batch.entries.first?.index).mayBeAtMost(index)
     case .logTruncated(let first): first <= index
     case .snapshotTaken(let snapshot): snapshot.lastIncludedIndex >= index
     case .snapshotInstalled: true

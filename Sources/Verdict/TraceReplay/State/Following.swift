@@ -140,8 +140,8 @@ extension Step {
     let ownTerm =
       isCarried
       ? carried.log.term(at: previous.index) : event.statedEntry(at: previous.index)?.entry.term.value
-    let differs = ownTerm ?? .zero > .zero && ownTerm != previous.term
-    guard differs || shownLast ?? previous.index < previous.index else { return nil }
+    let differs = ownTerm.isKnownAbove(.zero) && ownTerm != previous.term
+    guard differs || shownLast.isKnownBelow(previous.index) else { return nil }
     return Following.Refusal(
       reach: reach, previous: Cited(previous, by: event), ownTerm: ownTerm,
       last: shownLast ?? carried.log.last?.entry.index)

@@ -28,7 +28,8 @@ struct ChaoticRun {
     report = trace.check(symbols: symbols)
     // What decides that something is missing may stand behind the lines that show it.
     if ViolationTarget.all(of: report).isEmpty {
-      (trace.lines, report) = (whole.0, whole.1)
+      trace.lines = whole.0
+      report = whole.1
       stepCount = walk.ends.count
     }
   }
@@ -80,8 +81,12 @@ extension SimulationOptions {
   fileprivate static func calm(_ random: inout SplitMix64) -> SimulationOptions {
     var options = SimulationOptions()
     options.seed = random.next()
-    (options.loss, options.duplication, options.reordering) = (0.01, 0.01, 0.1)
-    (options.partition, options.restart, options.timeout) = (0, 0.001, 0.002)
+    options.loss = 0.01
+    options.duplication = 0.01
+    options.reordering = 0.1
+    options.partition = 0
+    options.restart = 0.001
+    options.timeout = 0.002
     options.append = 0.01
     return options
   }

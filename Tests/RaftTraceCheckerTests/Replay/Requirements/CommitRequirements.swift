@@ -7,10 +7,18 @@ extension RequirementPair {
 
   private static let leadersCommits = [
     RequirementPair(.commitDoesNotFall) {
-      $0.start("n1") { ($0.term, $0.last, $0.commit) = (1, (1, 1), 1) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+        $0.commit = 1
+      }
       $0.emit("n1", .observed) { $0.commit = 0 }
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last, $0.commit) = (1, (1, 1), 1) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+        $0.commit = 1
+      }
       $0.emit("n1", .observed)
     },
     RequirementPair(.commitWithinLog) {
@@ -33,10 +41,16 @@ extension RequirementPair {
       $0.commit("n1", 1)
     },
     RequirementPair(.commitNeedsCurrentTerm) {
-      $0.leadAlone("n1") { ($0.term, $0.last) = (1, (1, 1)) }
+      $0.leadAlone("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+      }
       $0.commit("n1", 1)
     } conforming: {
-      $0.leadAlone("n1") { ($0.term, $0.last) = (1, (1, 1)) }
+      $0.leadAlone("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+      }
       $0.append("n1", [$0.entry(2, 2)])
       $0.commit("n1", 2)
     },
@@ -44,19 +58,31 @@ extension RequirementPair {
 
   private static let followersCommits = [
     RequirementPair(.commitNeedsCause) {
-      $0.start("n1") { ($0.term, $0.last) = (1, (1, 1)) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+      }
       $0.commit("n1", 1)
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last) = (1, (1, 1)) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+      }
       $0.get("n1", from: "n2", term: 1, .entries(after: 1, 1, commit: 1))
       $0.commit("n1", 1)
     },
     RequirementPair(.followerCommitBound) {
-      $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (2, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries(after: 0, 0, [$0.entry(1, 1)], commit: 2))
       $0.commit("n1", 2)
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (2, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries(after: 0, 0, [$0.entry(1, 1)], commit: 2))
       $0.commit("n1", 1)
     },
@@ -64,10 +90,20 @@ extension RequirementPair {
 
   private static let applications = [
     RequirementPair(.appliedWithinCommit) {
-      $0.start("n1") { ($0.term, $0.last, $0.commit, $0.applied) = (1, (2, 1), 1, 1) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (2, 1)
+        $0.commit = 1
+        $0.applied = 1
+      }
       $0.apply("n1", 2)
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last, $0.commit, $0.applied) = (1, (2, 1), 2, 1) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (2, 1)
+        $0.commit = 2
+        $0.applied = 1
+      }
       $0.apply("n1", 2)
     },
     RequirementPair(.appliedInOrder) {

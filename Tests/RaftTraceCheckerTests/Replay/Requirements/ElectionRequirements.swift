@@ -15,7 +15,10 @@ extension RequirementPair {
       $0.campaign("n1")
     },
     RequirementPair(.campaignerIsVoter) {
-      $0.start("n3") { ($0.voters, $0.learners) = (["n1", "n2"], ["n3"]) }
+      $0.start("n3") {
+        $0.voters = ["n1", "n2"]
+        $0.learners = ["n3"]
+      }
       $0.campaign("n3")
     } conforming: {
       $0.start("n3")
@@ -47,11 +50,17 @@ extension RequirementPair {
       $0.send("n1", to: "n2", term: 1, .askForVote())
     },
     RequirementPair(.requestShowsOwnLog) {
-      $0.start("n1") { ($0.term, $0.last) = (1, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (2, 1)
+      }
       $0.campaign("n1")
       $0.send("n1", to: "n2", term: 2, .askForVote(3, 1))
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last) = (1, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (2, 1)
+      }
       $0.campaign("n1")
       $0.send("n1", to: "n2", term: 2, .askForVote(2, 1))
     },
@@ -67,26 +76,44 @@ extension RequirementPair {
       $0.vote("n1", for: "n2", term: 1)
     },
     RequirementPair(.voteIsKept) {
-      $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
+      $0.start("n1") {
+        $0.term = 1
+        $0.vote = "n2"
+      }
       $0.emit("n1", .observed) { $0.vote = nil }
     } conforming: {
-      $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
+      $0.start("n1") {
+        $0.term = 1
+        $0.vote = "n2"
+      }
       $0.emit("n1", .observed)
     },
     RequirementPair(.voteLogUpToDate) {
-      $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (2, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .askForVote(1, 1))
       $0.vote("n1", for: "n2", term: 2)
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (2, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .askForVote(2, 1))
       $0.vote("n1", for: "n2", term: 2)
     },
     RequirementPair(.grantNeedsVote) {
-      $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
+      $0.start("n1") {
+        $0.term = 1
+        $0.vote = "n2"
+      }
       $0.send("n1", to: "n3", term: 1, .requestVoteResponse(RequestVoteResponse(voteGranted: .known(true))))
     } conforming: {
-      $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
+      $0.start("n1") {
+        $0.term = 1
+        $0.vote = "n2"
+      }
       $0.send("n1", to: "n2", term: 1, .requestVoteResponse(RequestVoteResponse(voteGranted: .known(true))))
     },
   ]

@@ -13,11 +13,17 @@ extension RequirementPair {
       $0.append("n1", [$0.entry(1, 1)])
     },
     RequirementPair(.acceptNeedsPrevious) {
-      $0.start("n1") { ($0.term, $0.last) = (2, (1, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (1, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries(after: 1, 2, [$0.entry(2, 2)]))
       $0.append("n1", [$0.entry(2, 2)])
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last) = (2, (1, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (1, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries(after: 1, 1, [$0.entry(2, 2)]))
       $0.append("n1", [$0.entry(2, 2)])
     },
@@ -38,29 +44,49 @@ extension RequirementPair {
       $0.append("n1", [$0.entry(1, 1)])
     },
     RequirementPair(.truncateOnlyOnConflict) {
-      $0.start("n1") { ($0.term, $0.last) = (2, (1, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (1, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries([$0.entry(1, 1)]))
       $0.emit("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last) = (2, (1, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (1, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries([$0.entry(1, 2)]))
       $0.emit("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     },
     RequirementPair(.committedNotTruncated) {
-      $0.start("n1") { ($0.term, $0.last, $0.commit) = (2, (1, 1), 1) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (1, 1)
+        $0.commit = 1
+      }
       $0.get("n1", from: "n2", term: 2, .entries([$0.entry(1, 2)]))
       $0.emit("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last, $0.commit) = (2, (1, 1), 0) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (1, 1)
+        $0.commit = 0
+      }
       $0.get("n1", from: "n2", term: 2, .entries([$0.entry(1, 2)]))
       $0.emit("n1", .logTruncated(from: LogIndex(1))) { $0.last = (0, 0) }
     },
     RequirementPair(.acknowledgesOnlyVerified) {
-      $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (2, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries([$0.entry(1, 1)]))
       $0.send("n1", to: "n2", term: 2, .acknowledgement(2))
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last) = (2, (2, 1)) }
+      $0.start("n1") {
+        $0.term = 2
+        $0.last = (2, 1)
+      }
       $0.get("n1", from: "n2", term: 2, .entries([$0.entry(1, 1)]))
       $0.send("n1", to: "n2", term: 2, .acknowledgement(1))
     },

@@ -23,10 +23,18 @@ extension RequirementPair {
       $0.propose("n1", voters: ["n1", "n2", "n3"], at: 3)
     },
     RequirementPair(.changeNeedsOwnCommit) {
-      $0.leadAlone("n1") { ($0.term, $0.last, $0.commit) = (1, (1, 1), 1) }
+      $0.leadAlone("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+        $0.commit = 1
+      }
       $0.propose("n1", voters: ["n1", "n2"], at: 2)
     } conforming: {
-      $0.leadAlone("n1") { ($0.term, $0.last, $0.commit) = (1, (1, 1), 1) }
+      $0.leadAlone("n1") {
+        $0.term = 1
+        $0.last = (1, 1)
+        $0.commit = 1
+      }
       $0.append("n1", [$0.entry(2, 2)])
       $0.commit("n1", 2)
       $0.propose("n1", voters: ["n1", "n2"], at: 3)

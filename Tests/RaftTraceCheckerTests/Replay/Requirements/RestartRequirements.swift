@@ -12,16 +12,25 @@ extension RequirementPair {
       $0.start("n1")
     },
     RequirementPair(.restartKeepsVote) {
-      $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
+      $0.start("n1") {
+        $0.term = 1
+        $0.vote = "n2"
+      }
       $0.start("n1") { $0.vote = nil }
     } conforming: {
-      $0.start("n1") { ($0.term, $0.vote) = (1, "n2") }
+      $0.start("n1") {
+        $0.term = 1
+        $0.vote = "n2"
+      }
       $0.start("n1")
     },
     RequirementPair(.restartKeepsLog) {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])
-      $0.start("n1") { ($0.role, $0.last) = (.follower, (0, 0)) }
+      $0.start("n1") {
+        $0.role = .follower
+        $0.last = (0, 0)
+      }
     } conforming: {
       $0.leadAlone("n1")
       $0.append("n1", [$0.entry(1, 1)])

@@ -5,10 +5,20 @@ import TraceFormat
 extension RequirementPair {
   static let snapshots = [
     RequirementPair(.snapshotIsCommitted) {
-      $0.start("n1") { ($0.term, $0.last, $0.commit, $0.applied) = (1, (2, 1), 1, 1) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (2, 1)
+        $0.commit = 1
+        $0.applied = 1
+      }
       $0.emit("n1", .snapshotTaken($0.snapshot(2, 1))) { $0.snapshot = 2 }
     } conforming: {
-      $0.start("n1") { ($0.term, $0.last, $0.commit, $0.applied) = (1, (2, 1), 1, 1) }
+      $0.start("n1") {
+        $0.term = 1
+        $0.last = (2, 1)
+        $0.commit = 1
+        $0.applied = 1
+      }
       $0.emit("n1", .snapshotTaken($0.snapshot(1, 1))) { $0.snapshot = 1 }
     },
     RequirementPair(.snapshotIsOwn) {
@@ -53,7 +63,9 @@ extension ServerStory {
   fileprivate mutating func install(_ server: String, _ snapshot: Snapshot, last: UInt64) {
     emit(server, .snapshotInstalled(snapshot)) {
       $0.snapshot = snapshot.lastIncludedIndex.rawValue
-      ($0.last, $0.commit, $0.applied) = ((last, 1), $0.snapshot, $0.snapshot)
+      $0.last = (last, 1)
+      $0.commit = $0.snapshot
+      $0.applied = $0.snapshot
     }
   }
 }

@@ -32,14 +32,16 @@ package struct CommonClock {
   private var shiftsOfFiles: [FileID: Duration] = [:]
 
   init(_ group: GroupRecord) {
-    (offsets, hosts) = (group.offsets, group.clocks)
+    offsets = group.offsets
+    hosts = group.clocks
     guard group.servers.count <= Thresholds.clockServers else { return }
     let delays = Self.delays(in: group)
     // The reference clocks come first, because the first server is not shifted.
     let all = group.servers.map(\.server)
     let servers = all.filter { hosts.shift(of: $0) == .zero } + all.filter { hosts.shift(of: $0) != .zero }
     for (i, server) in servers.enumerated() {
-      var (lower, upper) = (-Duration.unbounded, Duration.unbounded)
+      var lower = -Duration.unbounded
+      var upper = Duration.unbounded
       for placed in servers[..<i] {
         let bounds = offsets.bounds(from: placed, to: server)
         let least = bounds?.lowerBound ?? delays[Pair(from: server, to: placed)].map { -$0 }

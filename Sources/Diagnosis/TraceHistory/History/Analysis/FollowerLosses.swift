@@ -39,7 +39,8 @@ struct FollowerLosses {
     for record in group.servers {
       var own: [(leader: ServerID?, change: Change, stamp: Stamp)] = []
       for i in record.segments.indices {
-        let (leader, begin) = (record.segments[i].leader, record.segments[i].begin)
+        let leader = record.segments[i].leader
+        let begin = record.segments[i].begin
         guard begin.time.isKnown else { continue }
         let isNewProcess = record.startsIncarnation(i)
         if i > 0, let lost = record.segments[i - 1].leader, lost != leader, record.segments[i].isUp,
@@ -144,7 +145,8 @@ struct FollowerLosses {
 extension ServerRecord {
   /// Whether a segment drops the previous segment's leader only because it shows a term, which that leader may still lead.
   fileprivate func onlyDoubtsLeader(in place: Int) -> Bool {
-    let (previous, segment) = (segments[place - 1], segments[place])
+    let previous = segments[place - 1]
+    let segment = segments[place]
     guard previous.role == .follower, segment.role == .follower else { return false }
     let isSilentOnLeader = segment.leader == nil && segment.leaderDenied == nil
     return isSilentOnLeader && !previous.leaderTermIsShown

@@ -26,7 +26,9 @@ package final class GroupEvidence {
         $0, lastLine: hosts.lastLines[$0.server], exits: hosts.exits[$0.server, default: []],
         lines: lines[$0.server] ?? ProcessLines(), clock, peers)
     }
-    (self.group, self.clock, self.peers) = (group, clock, peers)
+    self.group = group
+    self.clock = clock
+    self.peers = peers
     writers = hosts.lastLines.keys
     followers = FollowerLosses(group, clock)
     membership = MembershipAnalysis(group, clock)

@@ -27,7 +27,8 @@ extension HistoryAnalysis {
   private func leading(
     _ record: ServerRecord, _ place: Int, _ offices: [SourcePosition: Int], until next: Stamp?
   ) -> [Span] {
-    let (span, clock) = (record.span(of: place), evidence.clock)
+    let span = record.span(of: place)
+    let clock = evidence.clock
     let announcements = record.milestones(
       of: record.segments[place], next: next == nil ? nil : record.segments[place + 1]
     ).map(\.stamp)
@@ -60,7 +61,8 @@ extension HistoryAnalysis {
       guard let place = places.first(where: { record.segments[$0].leader == leadership.leader }) else {
         return nil
       }
-      let (span, shift) = (record.span(of: place), evidence.clock.shift(of: record.server))
+      let span = record.span(of: place)
+      let shift = evidence.clock.shift(of: record.server)
       return Span(
         state: .followed, term: leadership.term, begin: span.begin.shifted(by: shift),
         end: span.end.shifted(by: shift))

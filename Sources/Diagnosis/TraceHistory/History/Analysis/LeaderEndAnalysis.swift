@@ -34,7 +34,10 @@ struct LeaderEndAnalysis {
   private var succeedsItself: Bool { next?.leader == led.leader }
 
   init(_ led: LeaderTerm, next: LeaderTerm?, _ evidence: GroupEvidence, candidates: [Term: Set<ServerID>]) {
-    (self.led, self.next, self.evidence, self.candidates) = (led, next, evidence, candidates)
+    self.led = led
+    self.next = next
+    self.evidence = evidence
+    self.candidates = candidates
     begin = evidence.clock.sighting(led.begin, of: led.witness)
     election = next.map { evidence.clock.sighting($0.begin, of: $0.witness) }
     let place = next.flatMap(evidence.group.winningCampaign)

@@ -71,7 +71,7 @@ extension ServerRecord {
       case .transferSent(let heir): add(.leaving(.transfer, peer: heir), server, milestone.stamp)
       case .transferReceived(let leader): add(.handedOver, leader, milestone.stamp)
       case .decided(let vote, let voter)
-      where !vote.isGranted && !reportsRefusals && voter.leader ?? vote.candidate != vote.candidate:
+      where !vote.isGranted && !reportsRefusals && voter.leader.isKnownToDiffer(from: vote.candidate):
         add(.refusal(candidate: vote.candidate, count: 1), voter.leader, milestone.stamp)
       default: break
       }

@@ -136,7 +136,8 @@ extension LeaderTerm {
   }
 
   init(_ history: ServerRecord, segment place: Int) {
-    let (segment, next) = (history.segments[place], history.segments[(place + 1)...].first)
+    let segment = history.segments[place]
+    let next = history.segments[(place + 1)...].first
     leader = history.server
     term = segment.ledTerm ?? .zero
     begin = segment.begin
@@ -166,8 +167,10 @@ extension LeaderTerm {
   mutating func extend(by later: LeaderTerm) {
     let first = self
     self = later
-    (begin, showsElection) = (first.begin, first.showsElection)
-    (firstCommit, transfer) = (first.firstCommit ?? firstCommit, transfer ?? first.transfer)
+    begin = first.begin
+    showsElection = first.showsElection
+    firstCommit = first.firstCommit ?? firstCommit
+    transfer = transfer ?? first.transfer
   }
 }
 

@@ -66,7 +66,8 @@ struct LeaderTerms {
         if !led.isShownByLeader { continue }
         if time - last.time < Thresholds.usualTimeout, last.led.end == led.end { continue }
       }
-      (led.hasTerm, led.turn) = (false, ordered.count)
+      led.hasTerm = false
+      led.turn = ordered.count
       ordered.append((led, time))
     }
     return ordered.map(\.led)
@@ -120,7 +121,8 @@ struct LeaderTerms {
     var waiting = [Int](repeating: 0, count: all.count)
     var repeatsTerm = [Bool](repeating: false, count: all.count)
     for step in zip(servers, falls).flatMap({ self.steps(of: $0, $1) }) {
-      let (from, to) = (all[step.from].term, all[step.to].term)
+      let from = all[step.from].term
+      let to = all[step.to].term
       // Without a restart in between, a lower term is only a late line.
       guard step.falls > 0 || from <= to else { continue }
       followers[step.from].append(step.to)
@@ -132,7 +134,8 @@ struct LeaderTerms {
     }
     var next = all.indices.filter { waiting[$0] == 0 }.sorted { isBefore($1, $0) }
     var turns: [(place: Int, turn: Int)] = []
-    var (turn, previousTerm) = (0, Term.zero)
+    var turn = 0
+    var previousTerm = Term.zero
     while let place = next.popLast() {
       let term = all[place].term
       let isRegression = term < previousTerm || term == previousTerm && repeatsTerm[place]
@@ -193,17 +196,20 @@ extension ServerRecord {
       let isLast = !begin.duration(to: begins[begins.count - 1]).isAtLeast(Thresholds.usualTimeout)
       var led = LeaderTerm(leader: server, term: .zero, begin: begin, witness: server, last: begin)
       if isLast { led = LeaderTerm(self, segment: place) }
-      (led.begin, led.lastLed) = (begin, begin)
+      led.begin = begin
+      led.lastLed = begin
       return led
     }
   }
 
   /// The number of term regressions up to each segment; without a restart or a new file, a lower term is only a late line.
   fileprivate func falls(_ symbols: TraceSymbols) -> [Int] {
-    var (count, isNewIncarnation) = (0, false)
+    var count = 0
+    var isNewIncarnation = false
     var term: Term?
     return segments.indices.map { i in
-      let (previous, file) = (segments[max(i - 1, 0)].begin.position.file, segments[i].begin.position.file)
+      let previous = segments[max(i - 1, 0)].begin.position.file
+      let file = segments[i].begin.position.file
       if i > 0, startsIncarnation(i) || previous != file {
         isNewIncarnation = true
         // The parts of one file have no known order, so a lower term in another part shows nothing.

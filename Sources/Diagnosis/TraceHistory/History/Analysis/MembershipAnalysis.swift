@@ -162,7 +162,8 @@ package struct MembershipAnalysis {
     if current == nil || isBootstrap {
       statuses.merge(new) { known, new in known == .removed && configuration.isRecovered ? known : new }
       if configuration.isRecovered, changes.isEmpty { initialMembers = new.keys.sorted(by: group.isBefore) }
-      (current, configurationLine) = (configuration.id, sighting)
+      current = configuration.id
+      configurationLine = sighting
       return
     }
     // A follower's configuration counts only if it is new and directly succeeds the current one.
@@ -174,7 +175,8 @@ package struct MembershipAnalysis {
     for server in Set(members.keys).union(new.keys).sorted(by: group.isBefore) {
       set(server, to: new[server, default: .removed], sighting)
     }
-    (current, configurationLine) = (configuration.id, sighting)
+    current = configuration.id
+    configurationLine = sighting
   }
 
   /// Whether a member changed to a configuration from the current one while it was running.

@@ -38,11 +38,12 @@ package struct OutageAnalysis {
     let loss = loss(before: led, isFirst: earlier == nil)
     var outage = ClusterHistory.Outage(previous: earlier?.led.reference, next: led.reference)
     outage.proven = DurationBounds(clock: led.witness)
-    (outage.end, outage.endsWithCommit) = (end.stamp.position, led.firstCommit != nil)
+    outage.end = end.stamp.position
+    outage.endsWithCommit = led.firstCommit != nil
 
     var serving = (loss?.lastSign).asList.map { clock.sighting($0, of: led.witness) }
     // The leader that was lost last may be one whose term no line shows.
-    if let earlier, loss?.unshown ?? earlier.led.leader == earlier.led.leader {
+    if let earlier, (loss?.unshown).mayEqual(earlier.led.leader) {
       let isOnly = group.leaderTerms(of: earlier.led.leader).allSatisfy { $0.rank == earlier.led.rank }
       if serving.isEmpty, earlier.led.hasTerm,
         let sign = group.history(of: led.witness)?.lastSign(of: earlier.led, isOnly: isOnly)
@@ -97,7 +98,8 @@ package struct OutageAnalysis {
     {
       guard let upper = clock.assumedDuration(from: sighting, to: end)?.upper, !outage.most.isAtMost(upper)
       else { continue }
-      (outage.assumedMaximum, best) = (upper, sighting)
+      outage.assumedMaximum = upper
+      best = sighting
     }
     if outage.assumedMaximum != nil, let best, !missing.contains(.offset(best.server, end.server)) {
       missing.append(.offset(best.server, end.server))

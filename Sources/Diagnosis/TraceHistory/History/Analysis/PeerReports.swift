@@ -34,7 +34,9 @@ struct PeerReports {
   private let connections: [ServerID: [(reporter: ServerID, stamp: Stamp)]]
 
   init(_ group: GroupRecord, _ hosts: HostEvidence, _ clock: CommonClock) {
-    (self.group, self.clock, connections) = (group, clock, hosts.connections)
+    self.group = group
+    self.clock = clock
+    connections = hosts.connections
     var departures: [ServerID: Departures] = [:]
     let own = group.servers.flatMap { record in
       record.linkFailures.map { (reporter: record.server, failure: $0) }

@@ -34,7 +34,8 @@ struct UnplacedLeaders {
   private func own(_ seen: LeaderSighting, _ record: ServerRecord) -> UnplacedLeader? {
     switch seen.kind {
     case .leading(let i) where group.termlessLeaders.isEmpty:
-      let (led, next) = (LeaderTerm(record, segment: i), record.segments[(i + 1)...].first)
+      let led = LeaderTerm(record, segment: i)
+      let next = record.segments[(i + 1)...].first
       let report = next.flatMap { record.stepDown(in: record.segments[i], until: $0.begin) }
       var reason = report?.endReason ?? (led.isLeadershipTransfer ? .transfer : led.endReason)
       // A line that only shows the term may show the one that it leads.

@@ -22,7 +22,8 @@ package struct UsedConfiguration {
     // A log that begins in the middle of a process shows changes.
     let first = record.milestones.first { $0.configuration == nil }
     var takesPart = first?.isStart != true
-    var (leads, wasShown) = (false, false)
+    var leads = false
+    var wasShown = false
     var (start, previous): (Stamp?, ConfigurationID?)
     var shown: Set<ConfigurationID> = []
     for milestone in record.milestones {
@@ -42,14 +43,18 @@ package struct UsedConfiguration {
           isRecovered: !takesPart || isEarly && !leads)
         if takesPart { used.append(configuration) } else { recovered = configuration }
         previous = id
-      case .start: (takesPart, leads, start) = (false, false, milestone.stamp)
+      case .start:
+        takesPart = false
+        leads = false
+        start = milestone.stamp
       case .stop, .crash, .role(.follower), .role(.learner): break
       // A first start raises the term too.
       case .termRaised(by: nil, _): break
       case .campaign, .role, .termRaised, .follows, .asked, .heard, .answered, .decided, .transferSent,
         .transferReceived:
         used += recovered.asList
-        (recovered, takesPart) = (nil, true)
+        recovered = nil
+        takesPart = true
       }
     }
     return used + recovered.asList

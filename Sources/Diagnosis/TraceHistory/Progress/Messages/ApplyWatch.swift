@@ -39,7 +39,11 @@ struct ApplyWatch {
   private var longest: Stall?
 
   /// A new process may begin with any snapshot that an earlier one took or received.
-  mutating func restart() { (applied, pending, current) = (max(applied, receivedSnapshot), [], nil) }
+  mutating func restart() {
+    applied = max(applied, receivedSnapshot)
+    pending = []
+    current = nil
+  }
 
   mutating func show(_ applied: LogIndex, behind commit: LogIndex, in term: Term, _ stamp: Stamp) {
     guard applied < commit else { return current = nil }
@@ -76,7 +80,8 @@ struct ApplyWatch {
   }
 
   mutating func advance(to index: LogIndex, _ stamp: Stamp) {
-    (applied, lastApplication) = (max(applied, index), stamp)
+    applied = max(applied, index)
+    lastApplication = stamp
     pending.removeAll { $0.index <= index }
   }
 

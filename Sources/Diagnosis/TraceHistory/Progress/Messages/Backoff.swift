@@ -29,7 +29,8 @@ extension [Backoff] {
     var failure = ProgressFailure(
       .slowBackoff, of: last.leader, peer: last.follower, in: last.term, count: total, duration: duration,
       lines: [first.steps.first.position, last.steps.last.position])
-    (failure.indices, failure.leaderships) = ([last.index], count)
+    failure.indices = [last.index]
+    failure.leaderships = count
     return failure
   }
 }

@@ -65,7 +65,10 @@ struct ElectionWatch {
   private var unasked: ProgressFailure?
   private let server: ServerID
 
-  init(_ server: ServerID, at stamp: Stamp) { (self.server, timerReset) = (server, stamp) }
+  init(_ server: ServerID, at stamp: Stamp) {
+    self.server = server
+    timerReset = stamp
+  }
 
   mutating func resetTimer(_ stamp: Stamp) { timerReset = stamp }
 
@@ -89,7 +92,8 @@ struct ElectionWatch {
     guard term > current?.term ?? .zero else { return false }
     longestWait = max(longestWait, timerReset.duration(to: stamp) ?? .zero)
     if let current { conclude(current, voters: voters, at: stamp) }
-    (current, timerReset) = (Campaign(term: term, begin: stamp, asked: [voter]), stamp)
+    current = Campaign(term: term, begin: stamp, asked: [voter])
+    timerReset = stamp
     return true
   }
 
@@ -108,7 +112,8 @@ struct ElectionWatch {
     else { return }
     var run = splits ?? Splits(elections: Repetition(campaign.begin), term: campaign.term)
     run.elections.add(stamp)
-    (run.term, run.rival) = (campaign.term, rival)
+    run.term = campaign.term
+    run.rival = rival
     if let wait = campaign.begin.duration(to: stamp) { run.add(wait: wait) }
     splits = run
   }

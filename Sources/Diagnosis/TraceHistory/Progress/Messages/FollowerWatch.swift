@@ -47,11 +47,20 @@ struct FollowerWatch {
   init(_ server: ServerID) { self.server = server }
 
   mutating func restart(isFirst: Bool) {
-    (logEnd, contact, commit, rejections, commits, endedCommits) = (nil, nil, nil, nil, nil, nil)
-    (shownCommits, isNew) = (nil, isFirst)
+    logEnd = nil
+    contact = nil
+    commit = nil
+    rejections = nil
+    commits = nil
+    endedCommits = nil
+    shownCommits = nil
+    isNew = isFirst
   }
 
-  mutating func forgetLog() { (logEnd, isNew) = (nil, false) }
+  mutating func forgetLog() {
+    logEnd = nil
+    isNew = false
+  }
 
   mutating func forgetLeader() { contact = nil }
 
@@ -76,7 +85,8 @@ struct FollowerWatch {
     else {
       return
     }
-    let (leader, isEmpty) = (request.message.source, body.entries.count == .known(0))
+    let leader = request.message.source
+    let isEmpty = body.entries.count == .known(0)
     hear(leader, in: term, isEmpty: isEmpty, stamp)
     guard response.success == .known(false) else {
       if !isEmpty { forgetLog() }
@@ -110,7 +120,11 @@ struct FollowerWatch {
 
   /// Takes in the first vote request of an election.
   mutating func campaign(in term: Term, log: LogPosition?, _ stamp: Stamp) {
-    defer { (contact, logEnd, isNew) = (nil, log, false) }
+    defer {
+      contact = nil
+      logEnd = log
+      isNew = false
+    }
     // The median is used because lost heartbeats make some intervals longer.
     guard let contact, contact.term.rawValue &+ 1 == term.rawValue, let pause = contact.pause,
       intervals.count > 1,
@@ -125,12 +139,16 @@ struct FollowerWatch {
         .timerNotReset, of: server, peer: contact.leader, in: contact.term, count: 0, duration: silence,
         lines: [contact.last.position, stamp.position])
     failure.waits = failure.waits ?? interval...interval
-    (failure.count, failure.lastsToEnd) = (failure.count + 1, false)
+    failure.count = failure.count + 1
+    failure.lastsToEnd = false
     earlyElections = failure
   }
 
   mutating func observe(_ state: Observation, isLogSettled: Bool, _ stamp: Stamp) {
-    if let last = state.lastLog.value { (logEnd, isNew) = (isLogSettled ? last : nil, false) }
+    if let last = state.lastLog.value {
+      logEnd = isLogSettled ? last : nil
+      isNew = false
+    }
     guard let shown = state.commitIndex.value else { return }
     if shown != commit {
       if shownCommits?.repetition.isLongAlthoughEnded == true { endedCommits = endedCommits ?? shownCommits }

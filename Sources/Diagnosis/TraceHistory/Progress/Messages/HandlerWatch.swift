@@ -69,7 +69,10 @@ struct HandlerWatch {
 
   /// Closes and returns the request that a response answers; without `rpc` numbers, the peer's latest of that kind.
   mutating func answer(_ response: Message, rpc: UInt64?, _ stamp: Stamp) -> Request? {
-    (unanswered, sent, lastRunning, wasUnlocked) = (nil, nil, nil, false)
+    unanswered = nil
+    sent = nil
+    lastRunning = nil
+    wasUnlocked = false
     // Of a duplicated request, the first copy may have been dropped.
     let arrival = requests.places(answeredBy: response, rpc: rpc).last.map { requests.open[$0].stamp }
     longestAnswer = max(longestAnswer, arrival?.duration(to: stamp) ?? .zero)

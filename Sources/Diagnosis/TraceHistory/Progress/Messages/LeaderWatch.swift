@@ -72,9 +72,15 @@ struct LeaderWatch {
     mutating func note(_ call: Call, rpc: UInt64?, _ stamp: Stamp) {
       let isEmpty = !call.isSnapshot && call.reach == call.previous
       if isEmpty, isLastEmpty { interval = lastSent.duration(to: stamp) }
-      (lastSent, lastNumber, isAnswered, isLastEmpty) = (stamp, call.number, false, isEmpty)
+      lastSent = stamp
+      lastNumber = call.number
+      isAnswered = false
+      isLastEmpty = isEmpty
       let reach = call.reach ?? LogIndex(.max)
-      if reach > highestSent { (highestSent, withheld) = (reach, nil) }
+      if reach > highestSent {
+        highestSent = reach
+        withheld = nil
+      }
       if let previous = call.previous { noteBackoff(to: previous, stamp) }
       if calls.count == callMaximum { calls = [:] }
       calls[rpc] = call
@@ -87,7 +93,8 @@ struct LeaderWatch {
         rejections?.repetition = Repetition(stamp)
       } else if previous < highestRejected, !rejected.contains(previous) {
         // It has gone back from a later rejection, as a leader does whose heartbeats name its last entry.
-        (rejections, highestRejected) = (nil, .zero)
+        rejections = nil
+        highestRejected = .zero
       }
     }
 
@@ -122,7 +129,10 @@ struct LeaderWatch {
   private var hasLeftTerm = false
   private var latest: LatestEntry?
 
-  init(_ server: ServerID, term: Term) { (self.server, self.term) = (server, term) }
+  init(_ server: ServerID, term: Term) {
+    self.server = server
+    self.term = term
+  }
 
   /// Whether the server has sent a request so recently that it may still refuse votes.
   func isRecent(at stamp: Stamp) -> Bool {
@@ -133,7 +143,10 @@ struct LeaderWatch {
 
   /// Takes in the server's own term, as one of its lines shows it.
   mutating func noteOwnTerm(_ shown: Term) {
-    if shown > term { (hasLeftTerm, ignored) = (true, nil) }
+    if shown > term {
+      hasLeftTerm = true
+      ignored = nil
+    }
   }
 
   /// Takes in a state that the server shows together with its term.
@@ -202,7 +215,8 @@ struct LeaderWatch {
     guard let commit = request.leaderCommit.or(state.commitIndex).value else { return }
     if let sentCommit, commit <= sentCommit { return }
     if stall?.repetition.isLongAlthoughEnded == true { keep(overdueCommit(voters)) }
-    (sentCommit, stall) = (commit, nil)
+    sentCommit = commit
+    stall = nil
   }
 
   private mutating func keep(_ failure: ProgressFailure?) {
@@ -219,9 +233,11 @@ struct LeaderWatch {
     let (success, match): (Observed<Bool>, LogIndex?)
     switch message.body {
     case .appendEntriesResponse(let response):
-      (success, match) = (response.success, response.matchIndex.value)
+      success = response.success
+      match = response.matchIndex.value
     case .installSnapshotResponse(let response):
-      (success, match) = (response.success.or(.known(true)), response.matchIndex.value)
+      success = response.success.or(.known(true))
+      match = response.matchIndex.value
     default: return
     }
     let peer = message.source
@@ -291,7 +307,9 @@ struct LeaderWatch {
       if fall > follower.recentRejections { follower.steps = nil }
       if fall == 1 || follower.steps == nil { follower.steps.addOrBegin(stamp) }
       follower.rejections = Run(index: previous, since: sentCount, repetition: Repetition(stamp))
-      (follower.recentRejections, follower.rejected, follower.highestRejected) = (0, [], previous)
+      follower.recentRejections = 0
+      follower.rejected = []
+      follower.highestRejected = previous
     }
     if follower.rejected.count < Self.callMaximum {
       follower.rejected.insert(previous)
@@ -305,7 +323,8 @@ struct LeaderWatch {
     guard var follower = followers.removeValue(forKey: peer) else { return }
     if reach > follower.match || reach >= follower.rejections?.index ?? .zero {
       if follower.rejections?.repetition.isLongAlthoughEnded == true { keep(rejections(by: peer, follower)) }
-      (follower.rejections, follower.steps) = (nil, nil)
+      follower.rejections = nil
+      follower.steps = nil
     }
     if !call.isSnapshot || call.reach == .zero {
       follower.snapshots = nil
@@ -314,7 +333,10 @@ struct LeaderWatch {
     } else {
       follower.snapshots = Run(index: reach, since: sentCount, repetition: Repetition(stamp))
     }
-    if reach > follower.match { (follower.match, follower.matchLine) = (reach, stamp.position) }
+    if reach > follower.match {
+      follower.match = reach
+      follower.matchLine = stamp.position
+    }
     if let last = state.lastLogIndex.value, last > follower.highestSent,
       follower.match >= follower.highestSent
     {

@@ -31,7 +31,9 @@ struct WatchedServer {
   private(set) var caughtUpTerm = Term.zero
 
   init(_ event: TraceEvent) {
-    (server, last, election) = (event.server, Stamp(event), ElectionWatch(event.server, at: Stamp(event)))
+    server = event.server
+    last = Stamp(event)
+    election = ElectionWatch(event.server, at: Stamp(event))
     following = FollowerWatch(server)
   }
 
@@ -127,7 +129,8 @@ struct WatchedServer {
     leading?.depose()
     endedBackoffs = backoffs.sorted { ($0.term, $0.follower) < ($1.term, $1.follower) }.suffix(
       Self.backoffMaximum)
-    (endedEntry, leading) = (latestEntry, nil)
+    endedEntry = latestEntry
+    leading = nil
   }
 
   /// The failure of a leader that sends nothing, or of another voter that starts no election.
@@ -167,9 +170,11 @@ struct WatchedServer {
     following.restart(isFirst: !hasStarted)
     election.restart(at: stamp)
     applying.restart()
-    (shownLastIndex, lastRejection) = (nil, nil)
+    shownLastIndex = nil
+    lastRejection = nil
     endLeadership()
-    (handlers, hasStarted) = (HandlerWatch(), true)
+    handlers = HandlerWatch()
+    hasStarted = true
   }
 
   private mutating func observe(_ state: Observation, _ stamp: Stamp) {

@@ -15,8 +15,12 @@ package struct ElectionWithoutEntries: ServerFact {
   package var lines: [SourcePosition] = []
 
   package init(_ entries: AbandonedEntries) {
-    (server, term, holder) = (entries.leader, entries.term, entries.holder)
-    (leaderEnd, holderIndex, wereCommitted) = (entries.elected.end, entries.held.index, entries.wereCommitted)
+    server = entries.leader
+    term = entries.term
+    holder = entries.holder
+    leaderEnd = entries.elected.end
+    holderIndex = entries.held.index
+    wereCommitted = entries.wereCommitted
     acknowledgements = entries.acknowledged?.count
     lines =
       [entries.acknowledged?.at, entries.held.at, entries.elected.at.position].compactMap { $0 }.uniqued

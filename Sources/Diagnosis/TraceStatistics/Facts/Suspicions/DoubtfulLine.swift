@@ -7,5 +7,8 @@ package struct DoubtfulLine: Fact {
   package var kind: Kind
   package var lines: [SourcePosition]
 
-  package init(_ kind: Kind, at line: SourcePosition) { (self.kind, lines) = (kind, [line]) }
+  package init(_ kind: Kind, at line: SourcePosition) {
+    self.kind = kind
+    lines = [line]
+  }
 }

@@ -12,7 +12,7 @@ extension WarningKind {
       // Skip a candidate whose own log ends with a leader or another last entry, because it did receive entries.
       let candidates = evidence.all(LaggingCandidate.self).filter { candidate in
         let own = evidence.group.history(of: candidate.server)
-        return own?.lastLog.index.value ?? candidate.index == candidate.index
+        return (own?.lastLog.index.value).mayEqual(candidate.index)
           && own?.segments.last?.leader == nil
       }
       return [any Fact](

@@ -76,7 +76,9 @@ struct RecordSplitter {
     for (key, value, meaning) in fields where meaning?.name != .event {
       let name = meaning.flatMap { line.fields.keys[$0.name] == nil ? $0.name : nil }
       if name == .time, let time = Timestamp.read(value.span), time.hasSeconds {
-        (line.time, line.hasTimestamp, line.fields.keys[.time]) = (time, true, key)
+        line.time = time
+        line.hasTimestamp = true
+        line.fields.keys[.time] = key
       } else if name == .command || !value[0].isOne(of: "{[") {
         Self.add(String(decoding: value, as: UTF8.self), key: key, as: name, to: line)
       }

@@ -83,7 +83,7 @@ package struct LinePattern: Sendable {
     for (loose, template) in loosened {
       guard let values = template.values(within: text, lists: lists).map(meanings(of:)) else { continue }
       let fits = values.allSatisfy { meaning, value in
-        if meaning == loose { return value.split()?.count ?? 1 <= 1 || value.brackets != nil }
+        if meaning == loose { return (value.split()?.count).mayBeAtMost(1) || value.brackets != nil }
         return meaning != .role || value.printedRole.role != nil || value.number != nil
       }
       if fits { return values }

@@ -97,10 +97,11 @@ final class GuessedOwners {
       return nil
     }
     guard rule.name == .messageSent || rule.name == .messageReceived else { return event }
-    let (sender, receiver) = (event[.message(.from)], event[.message(.to)])
+    let sender = event[.message(.from)]
+    let receiver = event[.message(.to)]
     if sender == own { event.name = .messageSent } else if receiver == own { event.name = .messageReceived }
     let (near, far) = event.name == .messageSent ? (sender, receiver) : (receiver, sender)
-    guard near ?? own == own, far != own else { return nil }
+    guard near.mayEqual(own), far != own else { return nil }
     if sender != own, let text = match[.message(.from)], logs.directory.mayBeAlias(name(text)) {
       event[.message(.term)] = nil
     }

@@ -19,7 +19,7 @@ extension GuessedServer {
       return vote
     case .messageSent: return sent(event, line)
     case .messageReceived: return received(event, line)
-    case .leaderObserved: return event[.ownTerm] ?? 0 > 0 ? event : nil
+    case .leaderObserved: return event[.ownTerm].isKnownAbove(0) ? event : nil
     case .committed, .applied:
       let verdict = progress.consider(
         event, line, in: max(term, line.highestTerm ?? 0), showsRestarts: logsStarts)
@@ -33,7 +33,7 @@ extension GuessedServer {
       return append
     case .observed:
       let hasMore = event.assignments.contains { $0.field != .ownTerm }
-      return hasMore || event[.ownTerm] ?? shownTerm != shownTerm ? event : nil
+      return hasMore || event[.ownTerm].isKnownToDiffer(from: shownTerm) ? event : nil
     default: return event
     }
   }

@@ -84,7 +84,7 @@ struct GuessedServer {
   /// Adds what a record shows of the log to the last event of its step.
   private mutating func show(_ logState: [LineFacts.Assignment], after step: LineEvent) {
     // A program may print a start before it has read its state from disk.
-    guard let last = outcome.events.indices.last, step.name != .start || step[.ownTerm] ?? 0 > 0 else {
+    guard let last = outcome.events.indices.last, step.name != .start || step[.ownTerm].isKnownAbove(0) else {
       return
     }
     for assignment in logState {
@@ -130,7 +130,10 @@ struct GuessedServer {
     case .candidate: campaign(stated, line)
     case .follower, .preCandidate, .learner:
       let isNew = role != new || stated.map { $0 != shownTerm } ?? false
-      (role, electionTerm, campaignShape, leadsUnknownTerm) = (new, nil, nil, false)
+      role = new
+      electionTerm = nil
+      campaignShape = nil
+      leadsUnknownTerm = false
       let isLate = stated ?? .max < shownTerm && (stated != own || line.isInTest)
       if isLate { outcome.ignoresDecrease = true } else { term = stated ?? term }
       if isNew { show(LineEvent(role: new, term: isLate ? nil : stated)) }
@@ -229,7 +232,9 @@ struct GuessedServer {
   mutating func lead(_ stated: UInt64?) {
     let led = (stated ?? electionTerm).flatMap { $0 > 0 ? $0 : nil }
     guard led.map({ $0 != ledTerm }) ?? (role != .leader) else { return }
-    (role, electionTerm, campaignShape) = (.leader, nil, nil)
+    role = .leader
+    electionTerm = nil
+    campaignShape = nil
     if leadsUnknownTerm, lineWithoutTerm == leaderLine { lineWithoutTerm = nil }
     leadsUnknownTerm = led == nil
     leaderLine = latestLine
@@ -237,7 +242,10 @@ struct GuessedServer {
     if leadsUnknownTerm { lineWithoutTerm = lineWithoutTerm ?? latestLine }
     // A later term is not that of a leader who has stated term 0.
     if stated == 0 { leadsUnknownTerm = false }
-    if let led { (term, ledTerm) = (led, led) }
+    if let led {
+      term = led
+      ledTerm = led
+    }
     show(LineEvent(role: .leader, term: led))
   }
 
@@ -246,7 +254,9 @@ struct GuessedServer {
     let stated = printed.map { line.showsEarlierTerm ? $0 + 1 : $0 }
     let isRepeated = stated != nil && stated == electionTerm
     let begins = role != .candidate || line.shape == campaignShape && !isRepeated
-    (role, shownRole, leadsUnknownTerm) = (.candidate, .candidate, false)
+    role = .candidate
+    shownRole = .candidate
+    leadsUnknownTerm = false
     if begins {
       campaignShape = line.shape
       electionTerm = nil
@@ -257,7 +267,8 @@ struct GuessedServer {
       if begins { show(LineEvent(.campaignStarted)) }
       return
     }
-    (term, electionTerm) = (stated, stated)
+    term = stated
+    electionTerm = stated
     show(LineEvent(role: .candidate, term: stated))
   }
 

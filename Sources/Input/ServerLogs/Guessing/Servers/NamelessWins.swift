@@ -10,7 +10,10 @@ struct NamelessWins {
   mutating func suggestSeveralServers(
     _ event: LineEvent, _ context: LineContext, in line: GuessedLine, of group: GroupID, currentTerm: UInt64?
   ) -> Bool {
-    if event.name == .start { (win, tagged) = (nil, nil) }
+    if event.name == .start {
+      win = nil
+      tagged = nil
+    }
     let wins = event.role(.event(.role)) == .leader
     guard wins || event.role(.state(.role, .after)) == .leader else { return false }
     var isRepeated = false

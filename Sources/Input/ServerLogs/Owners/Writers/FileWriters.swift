@@ -31,7 +31,9 @@ struct FileWriters {
   var expectsSeveral = false
 
   init(_ known: ErrorKnowledge, _ symbols: TraceSymbols) {
-    (self.known, self.symbols, writers) = (known, symbols, [WritingProgram(name: [], source: nil, known)])
+    self.known = known
+    self.symbols = symbols
+    writers = [WritingProgram(name: [], source: nil, known)]
   }
 
   /// The error log of the latest line's writer.
@@ -80,7 +82,8 @@ struct FileWriters {
       return .frame
     }
     let prefix = collected.source == nil ? Self.syslogPrefix(of: line) : nil
-    let (origin, text) = (prefix?.origin ?? collected, line.extracting(droppingFirst: prefix?.end ?? 0))
+    let origin = prefix?.origin ?? collected
+    let text = line.extracting(droppingFirst: prefix?.end ?? 0)
     if let named = origin.source, SupervisorMessage.isWriter(named.program) {
       guard let time = origin.time else { return .frame }
       if let message = descriptions.resolve(
@@ -221,7 +224,8 @@ extension FileErrors {
   fileprivate mutating func add(_ other: FileErrors) {
     groups += other.groups
     for (server, more) in other.rates { rates[server, default: ErrorRates()].add(more) }
-    (lineCount, droppedCount) = (lineCount + other.lineCount, droppedCount + other.droppedCount)
+    lineCount = lineCount + other.lineCount
+    droppedCount = droppedCount + other.droppedCount
     first = [first, other.first].compactMap { $0 }.min { $0.position < $1.position }
     last = [last, other.last].compactMap { $0 }.max { $0.position < $1.position }
     hasRoutineLines = hasRoutineLines || other.hasRoutineLines

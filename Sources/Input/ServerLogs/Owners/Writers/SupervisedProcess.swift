@@ -38,11 +38,16 @@ struct SupervisedProcess {
     if process != id || endTime != nil && (!isDown || isAfterEnd && process.isEmpty) {
       if process == formerID, endTime == nil, !isSuccessor { isShared = true }
       if isDown { exits[exits.count - 1].restart = position }
-      (formerID, id, isSuccessor) = (id, process, endTime != nil)
-      (firstLine, endTime, isStopping) = (position, nil, false)
+      formerID = id
+      id = process
+      isSuccessor = endTime != nil
+      firstLine = position
+      endTime = nil
+      isStopping = false
     } else if isAfterEnd {
       // The process goes on, so the unit was another one's.
-      (firstLine, endTime) = (exits.popLast()?.firstLine, nil)
+      firstLine = exits.popLast()?.firstLine
+      endTime = nil
     } else if firstLine == nil, endTime == nil {
       firstLine = position
     }
@@ -58,7 +63,11 @@ struct SupervisedProcess {
     _ calendar: inout LogCalendar
   ) {
     if isShared, message.subject.name != nil {
-      if case .started = message.kind { (isShared, formerID, id) = (false, nil, []) }
+      if case .started = message.kind {
+        isShared = false
+        formerID = nil
+        id = []
+      }
       return
     }
     var position = line
@@ -73,7 +82,9 @@ struct SupervisedProcess {
     case .started:
       if isDown { exits[last].restart = position }
       isStopping = false
-    case .stopping: (isStopping, restartCount) = (true, nil)
+    case .stopping:
+      isStopping = true
+      restartCount = nil
     case .failed: break
     case .wasStopping:
       if isDown, isRecent(endTime), exits[last].manner != .outOfMemory { exits[last].manner = .stopped }
@@ -85,7 +96,9 @@ struct SupervisedProcess {
     case .lackedMemory, .exited(.outOfMemory):
       shortageTime = received
       if isDown, exits[last].manner == .killed, isRecent(endTime) {
-        (exits[last].manner, exits[last].text, exits[last].position) = (.outOfMemory, message.text, position)
+        exits[last].manner = .outOfMemory
+        exits[last].text = message.text
+        exits[last].position = position
       } else if case .exited = message.kind, !isDown {
         manner = .outOfMemory
       }
@@ -99,8 +112,13 @@ struct SupervisedProcess {
     let latest = received % Self.second == 0 ? (time / Self.second + 1) &* Self.second &- 1 : time
     var exit = ProcessExit(
       manner, text: message.text, at: position, latestTime: WallTime(nanoseconds: latest))
-    (exit.firstLine, exit.server, exit.restartCount) = (firstLine, server, restartCount)
-    (firstLine, endTime, isStopping, restartCount) = (nil, received, false, nil)
+    exit.firstLine = firstLine
+    exit.server = server
+    exit.restartCount = restartCount
+    firstLine = nil
+    endTime = received
+    isStopping = false
+    restartCount = nil
     if exits.count == Self.exitMaximum { exits.removeFirst(Self.exitMaximum / 2) }
     exits.append(exit)
   }

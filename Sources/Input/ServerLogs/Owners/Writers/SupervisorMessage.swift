@@ -111,7 +111,9 @@ struct SupervisorMessage {
   }
 
   private static func manner(ofSignal number: Int) -> ProcessExit.Manner {
-    let (interrupt, kill, terminate) = (2, 9, 15)
+    let interrupt = 2
+    let kill = 9
+    let terminate = 15
     return number == kill ? .killed : number == interrupt || number == terminate ? .stopped : .failed
   }
 }

@@ -25,7 +25,9 @@ struct WritingProgram {
     isTagged = !tag.isEmpty || source?.kind == .collector
     var signs = ProgramSigns(among: Program.all)
     signs.read(tag: tag)
-    (self.name, self.signs, errorLog) = (name, signs, ErrorLog(known, isTagged: isTagged))
+    self.name = name
+    self.signs = signs
+    errorLog = ErrorLog(known, isTagged: isTagged)
     tagName = String(decoding: tag, as: UTF8.self)
     namesake = signs.program ?? Program.named(String(decoding: name, as: UTF8.self))
   }

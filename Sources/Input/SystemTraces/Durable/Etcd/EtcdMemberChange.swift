@@ -12,7 +12,9 @@ struct EtcdMemberChange {
   /// nil for other entries, and for a change of a member's addresses.
   init?(_ entry: WALEntry) {
     // The raftpb values of `EntryConfChange`, `ConfChangeRemoveNode` and `ConfChangeUpdateNode`.
-    let (changeEntry, removal, update): (Int32, Int32, Int32) = (1, 1, 2)
+    let changeEntry: Int32 = 1
+    let removal: Int32 = 1
+    let update: Int32 = 2
     guard entry.type == changeEntry, let change = WALMemberChange(protobuf: [UInt8](entry.data).span),
       change.node != 0, change.type != update
     else { return nil }

@@ -98,7 +98,8 @@ public struct EtcdWALReader: TraceReader {
   private mutating func readRecord(
     _ bytes: Span<UInt8>, _ events: inout [TraceEvent]
   ) throws(ReadingError) -> Bool {
-    let (number, start) = (frames.count + 1, frames.offset)
+    let number = frames.count + 1
+    let start = frames.offset
     let frame: WALRecord?
     do throws(EtcdWALFrames.Fault) {
       frame = try frames.next(bytes)

@@ -24,7 +24,11 @@ enum SHA1 {
     for i in 16..<80 {
       words.append(rotated(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1))
     }
-    var (a, b, c, d, e) = (state[0], state[1], state[2], state[3], state[4])
+    var a = state[0]
+    var b = state[1]
+    var c = state[2]
+    var d = state[3]
+    var e = state[4]
     for i in 0..<80 {
       let (chosen, constant): (UInt32, UInt32) =
         switch i {
@@ -34,7 +38,11 @@ enum SHA1 {
         default: (b ^ c ^ d, 0xca62_c1d6)
         }
       let next = rotated(a, 5) &+ chosen &+ e &+ constant &+ words[i]
-      (a, b, c, d, e) = (next, a, rotated(b, 30), c, d)
+      e = d
+      d = c
+      c = rotated(b, 30)
+      b = a
+      a = next
     }
     for (i, value) in [a, b, c, d, e].enumerated() { state[i] &+= value }
   }

@@ -51,7 +51,9 @@ package final class Archive: @unchecked Sendable {
     } catch {
       var content = PackedBytes()
       content.failure = error
-      (paths, members, children) = ([""], ["": Member(position: 0, content: content)], [:])
+      paths = [""]
+      members = ["": Member(position: 0, content: content)]
+      children = [:]
     }
   }
 

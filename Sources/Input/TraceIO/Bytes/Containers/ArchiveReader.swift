@@ -59,7 +59,9 @@ final class ArchiveReader: ByteStream {
     var entry: OpaquePointer?
     var path: UnsafePointer<CChar>?
     let status = rt_next_header(handle, locale, &entry, &path)
-    (block, holeLength, blockEnd) = (UnsafeRawBufferPointer(start: nil, count: 0), 0, 0)
+    block = UnsafeRawBufferPointer(start: nil, count: 0)
+    holeLength = 0
+    blockEnd = 0
     entryHasEnded = status == ARCHIVE_EOF
     if status == ARCHIVE_EOF {
       try requireEndMark()
@@ -94,7 +96,9 @@ final class ArchiveReader: ByteStream {
   }
 
   private func nextBlock() throws(ReadingError) {
-    var (start, count, offset): (UnsafeRawPointer?, Int, Int64) = (nil, 0, blockEnd)
+    var start: UnsafeRawPointer? = nil
+    var count = 0
+    var offset: Int64 = blockEnd
     let status = archive_read_data_block(handle, &start, &count, &offset)
     guard status == ARCHIVE_OK || status == ARCHIVE_EOF else { throw failure }
     entryHasEnded = status == ARCHIVE_EOF

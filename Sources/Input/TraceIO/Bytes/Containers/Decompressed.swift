@@ -8,7 +8,8 @@ struct Decompressed {
 
   /// Peels off compression until plain bytes or an archive appear; an error is left in the stream.
   init(_ stored: BufferedStream, depth: Int = 0, expansion: Expansion, waitsForTar: Bool = true) {
-    var (stream, depth) = (stored, depth)
+    var stream = stored
+    var depth = depth
     var archive: Container?
     while archive == nil, let container = Container(of: stream, waitsForTar: waitsForTar) {
       depth += 1
@@ -23,7 +24,9 @@ struct Decompressed {
         stream = BufferedStream(ClosureStream(failingWith: error), name: stream.name)
       }
     }
-    (self.stream, self.archive, self.depth) = (stream, archive, depth)
+    self.stream = stream
+    self.archive = archive
+    self.depth = depth
   }
 
   /// Nil for an archive.

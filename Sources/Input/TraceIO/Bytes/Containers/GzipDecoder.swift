@@ -71,7 +71,9 @@ final class GzipDecoder: StreamDecoder {
     outputWasFilled = stream.pointee.avail_out == 0
     switch status {
     case Z_OK, Z_BUF_ERROR: break
-    case Z_STREAM_END: (memberIsOpen, outputWasFilled) = (false, false)
+    case Z_STREAM_END:
+      memberIsOpen = false
+      outputWasFilled = false
     default: throw corrupt(input, stream.pointee.msg.map { String(cString: $0) } ?? "zlib error \(status)")
     }
   }

@@ -36,7 +36,8 @@ struct PackedBytes: Sendable {
             count += more
             hasEnded = more == 0
           } catch {
-            (result.failure, hasEnded) = (error, true)
+            result.failure = error
+            hasEnded = true
           }
         }
         guard count > 0 else { break }

@@ -72,7 +72,10 @@ final class BufferedStream: ByteStream {
       output.copyMemory(from: UnsafeRawBufferPointer(rebasing: bytes[..<count]))
       return count
     }
-    if unread.isEmpty { (window, unread) = ([], 0..<0) }
+    if unread.isEmpty {
+      window = []
+      unread = 0..<0
+    }
     return count
   }
 
@@ -90,7 +93,8 @@ final class BufferedStream: ByteStream {
       if count == 0 { upstream = nil }
       return count
     } catch {
-      (upstream, failure) = (nil, error)
+      upstream = nil
+      failure = error
       throw error
     }
   }

@@ -40,7 +40,12 @@ final class PipeCopy: @unchecked Sendable {
   /// The copy of the pipe with this path or name, while something uses it.
   static func existing(_ path: String) -> PipeCopy? { all.withLock { $0[InputPath.name(of: path)]?.copy } }
 
-  func addStream() { streamCount.withLock { ($0, parked) = ($0 + 1, nil) } }
+  func addStream() {
+    streamCount.withLock {
+      $0 = $0 + 1
+      parked = nil
+    }
+  }
   func removeStream() { streamCount.withLock { $0 -= 1 } }
   func park() { streamCount.withLock { _ in parked = self } }
   func allowAnyLength() { streamCount.withLock { _ in fileLengthMaximum = .max } }

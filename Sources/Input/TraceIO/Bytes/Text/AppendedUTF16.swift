@@ -5,7 +5,8 @@ enum AppendedUTF16 {
   /// Removes the zero bytes of such lines in place, and returns the new length.
   static func narrow(_ bytes: UnsafeMutableRawBufferPointer) -> Int {
     guard Platform.firstOffset(of: 0, in: UnsafeRawBufferPointer(bytes)) != nil else { return bytes.count }
-    var (start, length) = (0, 0)
+    var start = 0
+    var length = 0
     while start < bytes.count {
       let rest = UnsafeRawBufferPointer(rebasing: bytes[start...])
       let end = Platform.firstOffset(of: 0x0a, in: rest).map { start + $0 + 1 } ?? bytes.count

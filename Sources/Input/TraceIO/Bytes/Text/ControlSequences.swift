@@ -4,7 +4,8 @@ enum ControlSequences {
   static func remove(from line: UnsafeMutableRawBufferPointer) -> Int {
     guard let base = line.baseAddress else { return 0 }
     let bytes = UnsafeRawBufferPointer(line)
-    var (start, length) = (0, 0)
+    var start = 0
+    var length = 0
     while start < line.count {
       let escape = Platform.firstOffset(of: 0x1b, in: UnsafeRawBufferPointer(rebasing: bytes[start...]))
         .map { start + $0 }

@@ -23,7 +23,8 @@ struct LineCleaner {
     // Ordinary text costs four vectorized searches and is not moved.
     let isOrdinary =
       !hasColours && !isLast && Self.marks.allSatisfy { Platform.firstOffset(of: $0, in: all) == nil }
-    var (start, length) = (0, 0)
+    var start = 0
+    var length = 0
     while start < bytes.count {
       if isOrdinary, hasContent, !isPaste, length == start {
         isInsideLine = bytes[bytes.count - 1] != 0x0a
@@ -58,7 +59,8 @@ struct LineCleaner {
       if isWhole { commentLineCount -= 1 }
       return UnsafeRawBufferPointer(start: nil, count: 0)
     }
-    var (start, end) = (0, line.count)
+    var start = 0
+    var end = line.count
     while isWhole, end > 0, line[end - 1] == 0x0d { end -= 1 }
     while !isInsideLine, start < end, line[start] == 0xef, line[start..<end].starts(with: Self.byteOrderMark)
     {

@@ -33,7 +33,8 @@ final class CopyFilter {
 
     /// The fingerprints of the first lines, which cost much less than their times.
     func fingerprints(count: Int) -> [UInt64] {
-      var (rest, fingerprints) = (self, [UInt64]())
+      var rest = self
+      var fingerprints = [UInt64]()
       while fingerprints.count < count, let next = rest.next({ Line.fingerprint(of: $0, $1, clock) }) {
         fingerprints.append(next)
       }
@@ -72,7 +73,8 @@ final class CopyFilter {
   private var log: Log? = Log()
 
   init(clock: LineClock, unwrapping: Unwrapping? = nil) {
-    (self.clock, self.unwrapping) = (clock, unwrapping)
+    self.clock = clock
+    self.unwrapping = unwrapping
     logs[nil] = log
   }
 
@@ -122,7 +124,8 @@ final class CopyFilter {
 
   /// Whether the next line with a time counts in another file, so that a banner before it does too.
   private func precedesOtherFile(_ lines: LineReader, from start: LineReader.Cursor) -> Bool {
-    var (cursor, count) = (start, 0)
+    var cursor = start
+    var count = 0
     var isCopy: Bool?
     while isCopy == nil, count < Self.bannerMaximum,
       lines.peek(

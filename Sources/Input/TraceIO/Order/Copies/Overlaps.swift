@@ -63,14 +63,16 @@ struct Overlaps {
       if let start = findOriginal(of: lookAhead(), before: latest),
         repeats(lookAhead(), from: start, until: latest, isLate: false)
       {
-        (original, end) = (start, latest)
+        original = start
+        end = latest
       } else if unexplained == nil, line.time != nil {
         unexplained = (latest, position)
       }
     } else if let step = unexplained, let start = findOriginal(of: lookAhead(), before: step.time),
       start.position < step.position, repeats(lookAhead(), from: start, until: step.time, isLate: true)
     {
-      (original, end) = (start, step.time)
+      original = start
+      end = step.time
     }
   }
 
@@ -127,7 +129,9 @@ struct Overlaps {
   private func repeats(_ lines: CopyFilter.LookAhead, from start: Place, until latest: Int64, isLate: Bool)
     -> Bool
   {
-    var (place, count, isDistinctive) = (start, 0, false)
+    var place = start
+    var count = 0
+    var isDistinctive = false
     for line in lines {
       var agreement = compare(line, at: &place)
       // A copy may be filtered, as by `grep`.

@@ -84,10 +84,12 @@ private struct Passage {
     func step(to i: Int, in log: [PastedPassages.Line]) -> Int64? {
       i > 0 && i < log.count ? 0 &- log[i].time.stepBack(from: log[i - 1].time) : nil
     }
-    var (start, end) = (line, line + 1)
+    var start = line
+    var end = line + 1
     while isEqual(start - 1) { start -= 1 }
     while isEqual(end) { end += 1 }
-    (lines, self.log) = (start..<end, log)
+    lines = start..<end
+    self.log = log
     func neighbours(_ run: Range<Int>, in log: [PastedPassages.Line], count: Int) -> [UInt64] {
       (log[..<run.lowerBound].suffix(count) + log[run.upperBound...].prefix(count)).map(\.fingerprint)
     }
@@ -115,7 +117,7 @@ private struct Passage {
     }
     if steps.contains(where: { fallsFurther($0.own, than: $0.other) }) { return true }
     // Two quiet servers may begin with the same routine lines.
-    if steps[0].own == nil, steps[0].other == nil, steps[1].own ?? 0 >= 0 { return false }
+    if steps[0].own == nil, steps[0].other == nil, steps[1].own.mayBeAtLeast(0) { return false }
     // At an end of the first log it may keep the order by chance, but it is further from its neighbour there.
     return [(steps[0], steps[1]), (steps[1], steps[0])].contains { outer, inner in
       guard outer.own == nil, let own = inner.own, let other = inner.other, lines.count > 1 else {

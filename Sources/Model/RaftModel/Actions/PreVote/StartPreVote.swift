@@ -9,7 +9,8 @@ extension RaftRules {
     state[i].role = .preCandidate
     state[i].votesGranted = ServerSet([i])
 
-    let (term, lastLog) = (Term(state[i].currentTerm.rawValue + 1), state[i].lastLog)
+    let term = Term(state[i].currentTerm.rawValue + 1)
+    let lastLog = state[i].lastLog
     for j in membershipInUse(by: i, in: state).allVoters.removing(i) {
       state.network.send(.preVoteRequest(from: i, to: j, term: term, lastLog: lastLog))
     }

@@ -5,7 +5,8 @@ extension RaftRules {
   public func handleInstallSnapshotResponse(_ response: Packet, in state: inout ClusterState)
     throws(DisabledAction)
   {
-    let (i, j) = (response.destination, response.source)
+    let i = response.destination
+    let j = response.source
     guard concernsLeadership(response, in: state) else { return }
 
     recordMatch(i, of: j, upTo: response.matchIndex, in: &state)

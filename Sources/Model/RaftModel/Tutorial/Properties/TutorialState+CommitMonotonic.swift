@@ -5,7 +5,8 @@ extension TutorialState {
   func checkCommitMonotonic(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
-      let (old, new) = (before.servers[index].commitIndex, servers[index].commitIndex)
+      let old = before.servers[index].commitIndex
+      let new = servers[index].commitIndex
       if new < old {
         return .violated("the commit index of \(Self.name(of: index)) goes from \(old) to \(new)")
       }

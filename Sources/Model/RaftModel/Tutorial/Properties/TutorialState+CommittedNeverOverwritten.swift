@@ -5,7 +5,8 @@ extension TutorialState {
   func checkCommittedNeverOverwritten(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
-      let (old, new) = (before.servers[index], servers[index])
+      let old = before.servers[index]
+      let new = servers[index]
       guard new.commitIndex > 0, old.log != new.log else { continue }
       judgement = .held
       for position in stride(from: 1, through: Int(new.commitIndex), by: 1)

@@ -5,7 +5,8 @@ extension TutorialState {
   func checkLeaderAppendOnly(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
-      let (old, new) = (before.servers[index], servers[index])
+      let old = before.servers[index]
+      let new = servers[index]
       guard old.mode == .leader, new.mode == .leader, old.currentTerm == new.currentTerm, old.log != new.log
       else { continue }
       judgement = .held

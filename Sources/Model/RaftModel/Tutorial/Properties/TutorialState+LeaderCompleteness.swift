@@ -5,7 +5,8 @@ extension TutorialState {
   func checkLeaderCompleteness(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for server in 0..<Self.serverCount where servers[server].mode == .leader {
-      let (old, leader) = (before.servers[server], servers[server])
+      let old = before.servers[server]
+      let leader = servers[server]
       guard old.mode != .leader || old.log != leader.log || before.history != history else { continue }
       judgement = .held
       for index in stride(from: 1, through: history.entries.lastIndex, by: 1)

@@ -5,7 +5,8 @@ extension TutorialState {
   func checkStateMachineSafety(since before: TutorialState) -> Judgement {
     var judgement = Judgement.notConcerned
     for index in 0..<Self.serverCount {
-      let (old, new) = (before.servers[index], servers[index])
+      let old = before.servers[index]
+      let new = servers[index]
       for position in stride(from: Int(old.commitIndex) + 1, through: Int(new.commitIndex), by: 1) {
         judgement = .held
         guard before.history.isContradicted(by: new.log, at: position) else { continue }
@@ -21,7 +22,8 @@ extension TutorialState {
 extension TutorialHistory {
   /// Whether a log has an entry at an index, and another one was committed there.
   func isContradicted(by log: TutorialLog, at index: Int) -> Bool {
-    let (committed, found) = (entries[index], log[index])
+    let committed = entries[index]
+    let found = log[index]
     return committed != .none && found != .none && committed != found
   }
 }

@@ -38,7 +38,8 @@ public struct TutorialTrace {
   }
 
   private mutating func append(_ occurrence: TutorialOccurrence) {
-    let (server, after) = (occurrence.server, occurrence.after)
+    let server = occurrence.server
+    let after = occurrence.after
     let shown = observation(of: after)
     switch occurrence.kind {
     case .campaignStarted: append(.campaignStarted, at: server, shown)

@@ -29,7 +29,8 @@ struct PlacedFinding {
     if run == nil, runs.count > 1, let failed = runs.firstIndex(where: { $0.group == finding.failedTest }),
       let end = runs[failed].steps.indices.last
     {
-      (run, story) = (failed, Set(runs[failed].outline + [end]).sorted())
+      run = failed
+      story = Set(runs[failed].outline + [end]).sorted()
       return
     }
     guard let run = run.map({ runs[$0] }) else { return }
@@ -84,7 +85,8 @@ struct PlacedFinding {
 
   /// The leader's candidacy, and the votes that others granted it.
   private static func election(endingAt end: Int, in run: ViewerRun) -> [Int] {
-    let (leader, term) = (run.steps[end].event.server, run.steps[end].after.term.exact)
+    let leader = run.steps[end].event.server
+    let term = run.steps[end].after.term.exact
     guard term.isKnown else { return [] }
     let steps = (0..<end).filter { step in
       guard run.steps[step].term == term else { return false }

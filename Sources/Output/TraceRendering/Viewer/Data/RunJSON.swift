@@ -165,7 +165,8 @@ struct RunJSON {
 
   /// One bit for each field of `StateData` that the event changed to a known value.
   private func changes(_ record: ViewerRun.Record) -> Int {
-    let (before, after) = (record.before, record.after)
+    let before = record.before
+    let after = record.after
     let fields = [
       DrawnRole(after) != .unknown && DrawnRole(after) != DrawnRole(before),
       after.term.showsNews(since: before.term),
@@ -230,7 +231,8 @@ struct RunJSON {
     }
     json.array("messages") { json in
       func write(_ message: Message, sent: Int?, ended: Int?, _ fate: Fate) {
-        let (from, to) = (lane(message.source), lane(message.destination.value))
+        let from = lane(message.source)
+        let to = lane(message.destination.value)
         guard from != to else { return }
         json.row([
           from, to, sent ?? -1, ended ?? -1, fate.rawValue, message.body.isResponse ? 1 : 0,
@@ -243,7 +245,8 @@ struct RunJSON {
         write(message, sent: sent, ended: ended, ended != nil ? end : isPending ? .pending : .unknown)
       }
       for (step, record) in run.steps.enumerated() where run.behavior == nil {
-        let (event, sent) = (record.event, run.departures[step])
+        let event = record.event
+        let sent = run.departures[step]
         if var message = event.arrivingMessage ?? sent.flatMap({ run.steps[$0].event.departingMessage }) {
           if case .messageDropped = event.kind {
             write(message, sent: sent, ended: step, .lost)

@@ -67,7 +67,8 @@ struct RunStates {
       track.log = record.logAfter
       stateOfStep.append(states.number(State(view: record.after)))
       logOfStep.append(numberLog(&track))
-      (track.lastStep, track.eventCount) = (step, record.laneOrdinal + 1)
+      track.lastStep = step
+      track.eventCount = record.laneOrdinal + 1
       tracks[server] = track
     }
     for (server, state) in finalStates where state.eventCount != tracks[server]?.eventCount {
@@ -156,7 +157,8 @@ struct RunStates {
     let previous = track.lastStep ?? -1
     let cuts = run.cuts.map(\.step).filter { $0 > previous && $0 <= step }
     if cuts.count > 1 { resumptions.append(Resumption(server: server, step: cuts[0], state: 0, log: 0)) }
-    let (state, log) = (states.number(resumed), numberLog(&track))
+    let state = states.number(resumed)
+    let log = numberLog(&track)
     resumptions.append(
       Resumption(server: server, step: cuts.last ?? (previous < 0 ? 0 : step), state: state, log: log))
   }

@@ -55,7 +55,7 @@ struct StepSentences {
   private func answer(_ operation: ClientOperation) -> String {
     let client = sentences.client(operation.client)
     if operation.outcome == .known(.indefinite) { return "\(client)'s request has an unknown outcome" }
-    if operation.outcome == .known(.failed), operation.action.value ?? .read == .read, !operation.isAppend {
+    if operation.outcome == .known(.failed), operation.action.value.mayEqual(.read), !operation.isAppend {
       return "\(client)'s request fails"
     }
     return sentences.isAnswered(operation)

@@ -27,7 +27,9 @@ struct ViewerFinding {
 
   /// The violation that leads the report, the first one of each other property, the remaining ones, and the warnings.
   static func all(in result: CheckResult) -> [ViewerFinding] {
-    let (report, diagnosis, context) = (result.report, result.diagnosis, ReportContext(result))
+    let report = result.report
+    let diagnosis = result.diagnosis
+    let context = ReportContext(result)
     let words = StatisticsSentences(forDiagrams: context.symbols)
     let marks = StoryMarks(result)
     var violations = report.violations
@@ -78,14 +80,19 @@ struct ViewerFinding {
   }
 
   private init(_ behavior: DrawnBehavior, _ cited: StoryMarks) {
-    (name, headline, group, marks) = (cited.property ?? "", behavior.headline, behavior.group, cited.all)
+    name = cited.property ?? ""
+    headline = behavior.headline
+    group = behavior.group
+    marks = cited.all
     details = behavior.explanation
     isViolation = cited.isViolation
     states = cited.all.map(\.position)
   }
 
   private init(_ violation: ReportedViolation, _ sentences: Sentences) {
-    (name, property, group) = (violation.name, violation.rule, violation.group)
+    name = violation.name
+    property = violation.rule
+    group = violation.group
     marks = []
     for witness in violation.witnesses {
       let sentence = sentences.sentence(witness.statement, of: witness.server)
@@ -137,7 +144,9 @@ struct ViewerFinding {
     var builder = DerivationBuilder(words)
     derivation = builder.derive(warning, facts: Self.evidenceMaximum, in: groups)
     isViolation = false
-    (name, group, headline) = (warning.kind.name, warning.group, words.title(warning))
+    name = warning.kind.name
+    group = warning.group
+    headline = words.title(warning)
     details = [
       ("Evidence:", words.sentence(warning.facts[0])),
       ("Background:", warning.kind.background(isTest: words.sentences.symbols.run.kind == .test)),

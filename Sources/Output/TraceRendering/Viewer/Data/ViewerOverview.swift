@@ -27,7 +27,8 @@ struct ViewerOverview {
 
   /// - Parameter clusters: the statistics of the group; there are several if the logs are of several clusters.
   init(_ clusters: [StatisticsReport.Group], account: ClusterAccount?, words: StatisticsSentences) {
-    (self.account, self.words) = (account, words)
+    self.account = account
+    self.words = words
     for group in clusters {
       let clock = TimelineClock(group, marked: [])
       let shown = group.shownLeaderships.suffix(Self.leaderMaximum)
@@ -93,7 +94,8 @@ struct ViewerOverview {
 
   private func leader(_ index: Int, of group: StatisticsReport.Group, _ clock: TimelineClock) -> Entry {
     let history = group.history
-    let (leadership, change) = (history.leaderships[index], history.change(before: index))
+    let leadership = history.leaderships[index]
+    let change = history.change(before: index)
     var builder = DerivationBuilder(words)
     var derivation = builder.derive(leadership: index, in: group)
     // The ledger has no claims about the oldest leaders of a long history.

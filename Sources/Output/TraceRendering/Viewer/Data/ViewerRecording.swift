@@ -178,12 +178,12 @@ package struct ViewerRecording {
   private mutating func add(_ behavior: DrawnBehavior) {
     let group = behavior.group
     behaviors[group] = behavior
-    if filter.group ?? group == group { groupCounts[group] = behavior.source.droppedStates }
+    if filter.group.mayEqual(group) { groupCounts[group] = behavior.source.droppedStates }
     for server in behavior.servers { finalStates[Lane(group: group, server: server)] = LaneState() }
     for (place, step) in behavior.steps.enumerated() {
       ordinal += 1
       eventLines.add(step.event)
-      guard filter.group ?? group == group, step.passes(filter, result.symbols) else {
+      guard filter.group.mayEqual(group), step.passes(filter, result.symbols) else {
         filteredCount += 1
         continue
       }
@@ -204,7 +204,8 @@ package struct ViewerRecording {
   }
 
   private mutating func keep(_ record: Record) {
-    let (last, event) = (blocks.count - 1, record.event)
+    let last = blocks.count - 1
+    let event = record.event
     blocks[last].records.append(record)
     if let rank = anchors[event.position] ?? (event.group == failedTest ? anchors.count : nil) {
       blocks[last].anchor = min(rank, blocks[last].anchor ?? rank)

@@ -141,7 +141,8 @@ struct ViewerReport {
         item(.server, row.servers, row.condition, row.reason, line: row.line), claims: row.claims,
         incident: row.claims.isEmpty ? row.incident : nil, near: account.group)
     }
-    var (faults, leads) = ([Item](), [Item]())
+    var faults = [Item]()
+    var leads = [Item]()
     for finding in account.findings(words) {
       let (lead, rest) = items(of: finding, near: account.group)
       leads.append(lead)
@@ -203,7 +204,8 @@ struct ViewerReport {
   private func paragraph(_ lead: Item, _ evidence: [Item], isSaid: Bool) -> [Item] {
     guard isSaid else { return [lead] + evidence }
     guard var first = evidence.first else { return [] }
-    (first.group, first.entry.derivation) = (lead.group, lead.entry.derivation)
+    first.group = lead.group
+    first.entry.derivation = lead.entry.derivation
     return [first] + evidence.dropFirst()
   }
 
@@ -227,7 +229,8 @@ struct ViewerReport {
     let group = groups[number]
     let clock = clocks[number] ?? TimelineClock(group, marked: [])
     clocks[number] = clock
-    var (item, builder) = (item, DerivationBuilder(words))
+    var item = item
+    var builder = DerivationBuilder(words)
     item.group = group.group
     if owner != nil {
       item.entry.derivation =

@@ -63,10 +63,13 @@ struct ViewerRun {
   ) {
     let symbols = words.sentences.symbols
     let clusters = behavior == nil ? clusters : []
-    (self.group, self.conditions, self.behavior) = (group, conditions, behavior)
+    self.group = group
+    self.conditions = conditions
+    self.behavior = behavior
     self.scene = records.isEmpty ? nil : scene
     overview = ViewerOverview(clusters, account: account, words: words)
-    var (start, expected) = (0, 0)
+    var start = 0
+    var expected = 0
     for end in records.indices
     where end == records.count - 1 || records[end + 1].groupOrdinal != records[end].groupOrdinal + 1 {
       if records[start].groupOrdinal > expected {
@@ -77,7 +80,8 @@ struct ViewerRun {
       } else {
         steps += records[start...end]
       }
-      (start, expected) = (end + 1, records[end].groupOrdinal + 1)
+      start = end + 1
+      expected = records[end].groupOrdinal + 1
     }
     if let behavior { pairMessages(of: behavior) }
     if total > expected { cuts.append((steps.count, total - expected)) }
@@ -268,7 +272,8 @@ extension ClientOperation {
     whole.expected = expected.or(call.expected)
     whole.isAppend = isAppend || call.isAppend
     if whole.action != .known(.read), !value.isKnown {
-      (whole.value, whole.shownValue) = (call.value, call.shownValue)
+      whole.value = call.value
+      whole.shownValue = call.shownValue
     }
     return whole
   }

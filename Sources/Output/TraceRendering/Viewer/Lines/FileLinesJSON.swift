@@ -64,7 +64,8 @@ struct FileLinesJSON {
     let lines = file.lines
     var distances = [Int](repeating: 0, count: lines.count)
     for indices in Dictionary(grouping: lines.indices, by: { streams[$0] }).values {
-      var (rest, recent) = (indices[...], [ArraySlice<Int>]())
+      var rest = indices[...]
+      var recent = [ArraySlice<Int>]()
       while let head = rest.first {
         let length = 1 + rest.dropFirst().prefix { lines[$0].isContinuation && skipped[$0] == 0 }.count
         let entry = rest.prefix(length)

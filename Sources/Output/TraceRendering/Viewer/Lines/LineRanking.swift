@@ -28,9 +28,9 @@ struct LineRanking {
   ///   - events: the keys of the places of the page's events.
   ///   - moments: the times at which incidents begin and end, and those of cited lines, in nanoseconds and in order.
   init(cited: Set<Int64>, events: Set<Int64>, moments: [Int64]) {
-    (self.cited, self.events, self.moments) = (
-      SortedKeys(cited.sorted()), SortedKeys(events.sorted()), SortedKeys(moments)
-    )
+    self.cited = SortedKeys(cited.sorted())
+    self.events = SortedKeys(events.sorted())
+    self.moments = SortedKeys(moments)
   }
 
   /// Whether a line is cited or has an event of the page, or optionally is a neighbour of such a line.

@@ -7,7 +7,8 @@ enum LineStates {
     var ranges: [Int: Range<Int>] = [:]
     /// The offsets of the brackets that are open.
     var open: [Int] = []
-    var (isInString, isEscaped) = (false, false)
+    var isInString = false
+    var isEscaped = false
     for (offset, byte) in bytes.enumerated() {
       if isInString {
         isInString = isEscaped || byte != UInt8(ascii: "\"")

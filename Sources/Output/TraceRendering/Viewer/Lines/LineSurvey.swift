@@ -28,7 +28,8 @@ struct LineSurvey {
   /// - Parameter calendar: nil for a trace, whose lines have no level, and no time but that of their events.
   init(of reader: LineReader, events: [SourceLine.Place: Event], calendar: LogCalendar?) {
     let keys = events.keys.sorted { $0.key < $1.key }
-    (self.events, eventPlaces) = (keys.compactMap { events[$0] }, SortedKeys(keys.map(\.key)))
+    self.events = keys.compactMap { events[$0] }
+    eventPlaces = SortedKeys(keys.map(\.key))
     scanner = calendar.map {
       LogLineScanner(
         calendar: $0, firstTime: events.values.compactMap(\.time).min(), preview: reader.preview())
@@ -43,20 +44,24 @@ struct LineSurvey {
     line: SourceLine, time: Int64?
   )? {
     guard place != latestPlace else { return nil }
-    (latestPlace, lastLine, hasParts) = (place, max(lastLine, Int(place.line)), hasParts || place.part > 0)
+    latestPlace = place
+    lastLine = max(lastLine, Int(place.line))
+    hasParts = hasParts || place.part > 0
     let source = number(of: origin.source?.place)
     let event = eventPlaces.index(of: place.key).map { events[$0] }
     let scanned = scanner?.scan(bytes, origin)
     var line = SourceLine(place: place, ordinal: count, length: bytes.count)
     count += 1
-    (line.time, line.server, line.level) = (
-      event?.time ?? scanned?.time, event?.server, scanned?.level ?? .routine
-    )
+    line.time = event?.time ?? scanned?.time
+    line.server = event?.server
+    line.level = scanned?.level ?? .routine
     if let scanned, scanned.time == nil, scanned.level == nil, event == nil,
       let latest = sources[source].latest,
       sources[source].latestTime != nil
     {
-      (line.isContinuation, line.level, line.server) = (true, latest.level, latest.server)
+      line.isContinuation = true
+      line.level = latest.level
+      line.server = latest.server
     }
     // The numbers in a step of Raft, such as its term, are what matters about it.
     if let scanned, event == nil || line.level > .routine { line.wording = scanned.wording }

@@ -31,14 +31,16 @@ struct LineWriters {
         if let last = stretches.last, last.piece == piece {
           stretches[stretches.count - 1].last = max(latest.ordinal, last.last)
         }
-        (piece, startOfPiece) = (piece + 1, ordinal)
+        piece = piece + 1
+        startOfPiece = ordinal
       }
       latest = (ordinal, time)
     }
     guard let server, !isInterleaved else { return }
     if stretches.last?.server == server {
       guard !isDiagnostic || stretches.last?.piece == piece else { return }
-      (stretches[stretches.count - 1].last, stretches[stretches.count - 1].piece) = (ordinal, piece)
+      stretches[stretches.count - 1].last = ordinal
+      stretches[stretches.count - 1].piece = piece
     } else if stretches.contains(where: { $0.server == server }) {
       isInterleaved = true
     } else {

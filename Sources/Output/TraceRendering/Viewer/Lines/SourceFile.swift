@@ -31,7 +31,10 @@ struct SourceFile {
   /// Whether the file's own lines are shown, and not the entries of a document.
   var hasLineRecords = true
 
-  init(name: String, path: String) { (self.name, self.path) = (name, path) }
+  init(name: String, path: String) {
+    self.name = name
+    self.path = path
+  }
 
   /// A reader of the program's own lines, oldest first; nil for a binary file, whose positions count records.
   func entries(of source: ByteSource) -> LineReader? {
@@ -84,7 +87,9 @@ struct SourceFile {
     // The lines that are no entries follow the line before them, if the page holds the whole file.
     var othersLeft = hasLineRecords && lines.count == entryCount && entryCount > 0 ? entryCount + 100 : 0
     var others: [Int: [SourceLine]] = [:]
-    var (quoted, latest, lastLine) = (QuotedLines(), -1, 0)
+    var quoted = QuotedLines()
+    var latest = -1
+    var lastLine = 0
     Self.forEach(in: reader, hasStates: hasStates) { place, bytes in
       lastLine = Int(place.line)
       let index = places.keys.index(of: place.key).map { places.indices[$0] }
@@ -108,8 +113,13 @@ struct SourceFile {
         latest = index
       } else {
         var other = lines[max(latest, 0)]
-        (other.place, other.time, other.wording, other.text) = (place, nil, 0, Self.text(of: text))
-        (other.length, other.rank, other.server) = (bytes.count, max(other.rank, 1), server)
+        other.place = place
+        other.time = nil
+        other.wording = 0
+        other.text = Self.text(of: text)
+        other.length = bytes.count
+        other.rank = max(other.rank, 1)
+        other.server = server
         other.revision = revision
         others[latest, default: []].append(other)
         othersLeft -= 1

@@ -53,7 +53,8 @@ struct SourceLines {
     if let number = numbers[id] { return number }
     let path = symbols.path(of: id)
     let number = numbersOfPaths[path] ?? files.count
-    (numbers[id], numbersOfPaths[path]) = (number, number)
+    numbers[id] = number
+    numbersOfPaths[path] = number
     if number == files.count {
       files.append(SourceFile(name: places.name(id), path: path))
       files[number].unwrapping = symbols.entryLocator(ofFile: path) as? Unwrapping
@@ -66,7 +67,8 @@ struct SourceLines {
 
   /// How many lines are held, as in `all 412 lines`; nil if there are none.
   var extent: String? {
-    let (count, total) = (files.reduce(0) { $0 + $1.lines.count }, files.reduce(0) { $0 + $1.total })
+    let count = files.reduce(0) { $0 + $1.lines.count }
+    let total = files.reduce(0) { $0 + $1.total }
     guard count > 0 else { return nil }
     return (count < total ? "\(Numerals.grouped(count)) of " : count > 1 ? "all " : "")
       + Numerals.count(total, "line")
@@ -80,7 +82,8 @@ struct SourceLines {
   ) rethrows {
     let count = min(count, 1 << 40)
     limit = (count, max(count, ViewerTrace.defaultLineLimit) * Self.meanLengthMaximum)
-    let (symbols, filter) = (recording.result.symbols, recording.filter)
+    let symbols = recording.result.symbols
+    let filter = recording.filter
     let words = Sentences(forDiagrams: symbols)
     let serverNumbers = symbols.servers.map {
       symbols.areClients($0) ? nil : servers.number(words.name(symbols.canonical($0)))
@@ -128,14 +131,13 @@ struct SourceLines {
   ) {
     var survey = survey
     var ranking = LineRanking(cited: files[file].cited, events: files[file].events, moments: moments)
-    let (since, until) = (
-      filter.period?.since?.nanoseconds ?? .min, filter.period?.until?.nanoseconds ?? .max
-    )
+    let since = filter.period?.since?.nanoseconds ?? .min
+    let until = filter.period?.until?.nanoseconds ?? .max
     let isBounded = filter.from != nil || filter.to != nil
     SourceFile.forEach(in: reader, hasStates: files[file].hasStates) { place, bytes in
       guard case (var line, let time)? = survey.line(at: place, bytes, reader.origin) else { return }
       let passes =
-        time ?? since >= since && time ?? until <= until && (!isBounded || ranking.isAmongEvents(place))
+        time.mayBeAtLeast(since) && time.mayBeAtMost(until) && (!isBounded || ranking.isAmongEvents(place))
       guard isWhole && passes || ranking.isShown(place, withNeighbours: passes) else { return }
       line.rank = ranking.rank(of: line, time: time)
       guard line.rank < rankLimit else { return }
@@ -146,7 +148,8 @@ struct SourceLines {
         trim(count: limit.count, length: limit.length)
       }
     }
-    (files[file].entryCount, files[file].hasLineRecords) = (survey.count, survey.hasLineRecords)
+    files[file].entryCount = survey.count
+    files[file].hasLineRecords = survey.hasLineRecords
     for i in files[file].lines.indices { survey.complete(&files[file].lines[i]) }
     guard !servers.isEmpty else { return }
     files[file].lines.removeAll { !servers.contains($0.server) && !ranking.isShown($0.place) }

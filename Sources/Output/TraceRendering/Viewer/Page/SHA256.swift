@@ -24,21 +24,34 @@ struct SHA256 {
       bytes[i..<i + 4].reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
     }
     for t in 16..<64 {
-      let (x, y) = (schedule[t - 15], schedule[t - 2])
+      let x = schedule[t - 15]
+      let y = schedule[t - 2]
       let sigma0: UInt32 = rotate(x, 7) ^ rotate(x, 18) ^ (x >> 3)
       let sigma1: UInt32 = rotate(y, 17) ^ rotate(y, 19) ^ (y >> 10)
       schedule.append(schedule[t - 16] &+ sigma0 &+ schedule[t - 7] &+ sigma1)
     }
-    var (a, b, c, d) = (words[0], words[1], words[2], words[3])
-    var (e, f, g, h) = (words[4], words[5], words[6], words[7])
+    var a = words[0]
+    var b = words[1]
+    var c = words[2]
+    var d = words[3]
+    var e = words[4]
+    var f = words[5]
+    var g = words[6]
+    var h = words[7]
     for t in 0..<64 {
       let sum0: UInt32 = rotate(a, 2) ^ rotate(a, 13) ^ rotate(a, 22)
       let sum1: UInt32 = rotate(e, 6) ^ rotate(e, 11) ^ rotate(e, 25)
       let choice: UInt32 = (e & f) ^ (~e & g)
       let majority: UInt32 = (a & b) ^ (a & c) ^ (b & c)
       let first: UInt32 = h &+ sum1 &+ choice &+ Self.constants[t] &+ schedule[t]
-      (h, g, f, e) = (g, f, e, d &+ first)
-      (d, c, b, a) = (c, b, a, first &+ sum0 &+ majority)
+      h = g
+      g = f
+      f = e
+      e = d &+ first
+      d = c
+      c = b
+      b = a
+      a = first &+ sum0 &+ majority
     }
     words = zip(words, [a, b, c, d, e, f, g, h]).map { $0 &+ $1 }
   }

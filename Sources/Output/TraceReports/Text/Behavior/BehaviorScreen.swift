@@ -137,9 +137,8 @@ struct BehaviorScreen {
       section { page in
         write([("Violates \(violation.name):", violation.sentence(by: whole.sentences) + ".")], to: &page)
         for witness in violation.witnesses {
-          let (place, line) = (
-            account.place(of: witness.position), whole.sentences.location(witness.position)
-          )
+          let place = account.place(of: witness.position)
+          let line = whole.sentences.location(witness.position)
           page.flow(
             [TextSpan("In \(place), \(whole.sentences.sentence(witness)).")]
               + (place == line ? [] : [.location(line)]),

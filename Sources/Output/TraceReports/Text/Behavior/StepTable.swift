@@ -32,7 +32,8 @@ struct StepTable {
     let title = "".padded(to: digits - 1) + (labels.allSatisfy(\.isEmpty) ? "state" : "state  action")
     page.row([TextSpan(title, .heading)], column: column, [TextSpan("effect", .heading)])
     for (state, (label, effect)) in zip(rows, zip(labels, effects)) {
-      let (number, isWrong) = ("\(state.number)", state.number == marked)
+      let number = "\(state.number)"
+      let isWrong = state.number == marked
       let cell = (isWrong ? "  >" : "").padded(to: digits + 4 - number.count) + number
       let action = label.isEmpty ? "" : "  " + label.prefix(page.width - cell.count - 2)
       page.row(

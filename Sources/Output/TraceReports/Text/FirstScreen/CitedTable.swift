@@ -33,9 +33,8 @@ struct CitedTable {
     let texts = rows.map { row in
       (row.cells.dropFirst(count).map(\.text) + [row.text]).filter { !$0.isEmpty }.joined(separator: ": ")
     }
-    let (longest, placeWidth) = (
-      texts.map(\.count).max() ?? 0, rows.compactMap(\.place?.text.count).max() ?? 0
-    )
+    let longest = texts.map(\.count).max() ?? 0
+    let placeWidth = rows.compactMap(\.place?.text.count).max() ?? 0
     let room = width - column - (alignsPlaces ? placeWidth + 2 : 0)
     guard
       count == 0 && !alignsPlaces
@@ -44,9 +43,13 @@ struct CitedTable {
     let placeColumn = longest == 0 ? column : column + min(longest, room) + 2
     return TextPage(width: width) { page in
       for (row, text) in zip(rows, texts) {
-        var (cells, gap) = ([TextSpan](), 2)
+        var cells = [TextSpan]()
+        var gap = 2
         for (cell, width) in zip(row.cells, widths) where width > 0 {
-          if !cell.text.isEmpty { (cells, gap) = (cells + [LineFiller.margin(gap), cell], 0) }
+          if !cell.text.isEmpty {
+            cells = cells + [LineFiller.margin(gap), cell]
+            gap = 0
+          }
           gap += width - cell.text.count + 2
         }
         if cells.isEmpty, !alignsPlaces {

@@ -20,7 +20,8 @@ struct ClusterScreen {
   /// Nil if something is violated, or if the input shows no cluster's state.
   init?(_ frame: ScreenFrame) {
     guard let account = frame.headline.cluster else { return nil }
-    (self.frame, self.account) = (frame, account)
+    self.frame = frame
+    self.account = account
     findings = account.findings(frame.words)
     faults = findings.compactMap(\.says)
     asides =
@@ -57,7 +58,7 @@ struct ClusterScreen {
     }
     // Servers that fail to start for one cause have one fault, even if they began to fail at different times.
     let reasons = account.rows.map(\.reason).filter { !$0.isEmpty }
-    let isCrashLoop = faults.first?.incident.failedStarts ?? 0 > 0
+    let isCrashLoop = (faults.first?.incident.failedStarts).isKnownAbove(0)
     return faults.count + account.warnings.count > 1 || (isCrashLoop ? reasons.uniqued : reasons).count > 1
   }
 
@@ -174,7 +175,8 @@ struct ClusterScreen {
 
   /// The errors and elections that no cause covers, if the screen would otherwise say less than the lines do.
   private func unexplained(_ limits: ScreenLimits) -> TextPage {
-    let (history, first) = (account.group.history, faults.first?.incident)
+    let history = account.group.history
+    let first = faults.first?.incident
     let lacksLeader = history.finalState.hasLeader != true && !history.finalState.hasShutDown
     let needsDigest = account.paste == nil && first?.cause == nil && lacksLeader
     let shown = [any Fact](joining: account.current.flatMap(\.evidence), account.warnings.flatMap(\.facts))

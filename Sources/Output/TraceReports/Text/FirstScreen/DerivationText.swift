@@ -11,9 +11,11 @@ struct DerivationText {
   private var decidingLine: (position: SourcePosition, text: String)?
 
   init(_ whole: ReportText) {
-    (options, headline) = (whole.options, Headline(whole.report, context: whole.context))
+    options = whole.options
+    headline = Headline(whole.report, context: whole.context)
     diagnosis = whole.context.diagnosis(of: whole.report)
-    (words, rows) = (StatisticsSentences(whole.context), EventRows(whole.context.symbols))
+    words = StatisticsSentences(whole.context)
+    rows = EventRows(whole.context.symbols)
     decidingLine = firstReason
   }
 
@@ -34,7 +36,8 @@ struct DerivationText {
   var page: TextPage {
     guard diagnosis.story == nil else { return page(of: []) }
     guard !options.isDetailed else { return page(of: derivations(opening: nil)) }
-    var (opened, tried): (Set<Int>, Set<Int>) = ([], [])
+    var opened: Set<Int> = []
+    var tried: Set<Int> = []
     var shown = derivations(opening: opened)
     while let next = Self.closedClaims(shown.flatMap(\.steps)).first(where: { !tried.contains($0) }) {
       tried.insert(next)
@@ -108,7 +111,8 @@ struct DerivationText {
   private func write(_ steps: [Derivation.Step], margin: String, to page: inout TextPage) {
     for (i, step) in steps.enumerated() {
       let isLast = i + 1 == steps.count
-      let (branch, inner) = (margin + (isLast ? "└ " : "├ "), margin + (isLast ? "  " : "│ "))
+      let branch = margin + (isLast ? "└ " : "├ ")
+      let inner = margin + (isLast ? "  " : "│ ")
       let basis =
         step.basis + (step.rule.map { " by \($0.name)" } ?? "")
         + (step.isRepeated ? ", as above" : step.assumption.map { ", assuming that \($0.text)" } ?? "")

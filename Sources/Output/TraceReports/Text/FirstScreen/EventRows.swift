@@ -14,7 +14,10 @@ struct EventRows {
   let places: LinePlaces
   let clock: ClockWords
 
-  init(_ symbols: TraceSymbols) { (places, clock) = (LinePlaces(symbols), ClockWords(symbols)) }
+  init(_ symbols: TraceSymbols) {
+    places = LinePlaces(symbols)
+    clock = ClockWords(symbols)
+  }
 
   func place(_ position: SourcePosition) -> TextSpan { .location(places.location(position, isNamed: true)) }
 

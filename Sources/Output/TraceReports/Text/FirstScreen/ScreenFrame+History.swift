@@ -60,9 +60,8 @@ extension ScreenFrame {
   /// What to do to a cluster whose violation comes from a server's lost or damaged data.
   func repair(_ limits: ScreenLimits) -> TextPage {
     section(.repair, limits) { page in
-      let (loss, endangering) = (
-        diagnosis.cluster?.incidents.lossOfState, headline.violatedCluster?.endangering
-      )
+      let loss = diagnosis.cluster?.incidents.lossOfState
+      let endangering = headline.violatedCluster?.endangering
       let lacksCause = diagnosis.story.map { if case .lostState = $0.cause { false } else { true } } ?? false
       if let loss, lacksCause || loss.isGuess && limits.notes > 0,
         let cause = IncidentSentences(loss, words).cause

@@ -21,7 +21,8 @@ struct ScreenFrame {
     diagnosis = whole.context.diagnosis(of: whole.report)
     headline = Headline(whole.report, context: whole.context)
     input = InputAccount(whole.report, context: whole.context, nameWidth: whole.options.width / 2)
-    (words, rows) = (StatisticsSentences(whole.context), EventRows(whole.context.symbols))
+    words = StatisticsSentences(whole.context)
+    rows = EventRows(whole.context.symbols)
   }
 
   /// Whether the run is a test or a simulation, whose report leaves all but the finding to `--details`.

@@ -37,14 +37,18 @@ struct ScreenLimits {
       let limits = ScreenLimits(budget: budget, cache: cache)
       return limits.cached(.screen) { TextPage(width: width, joining: sections(limits)) }
     }
-    var (cuts, page) = ([Int](), layout([]))
+    var cuts = [Int]()
+    var page = layout([])
     while page.height > height, cuts.count < stages.count {
       cuts.append(cuts.count)
       page = layout(cuts)
     }
     for cut in cuts.dropLast().reversed() where refills && page.height < height {
       let fewer = cuts.filter { $0 != cut }
-      if case let fuller = layout(fewer), fuller.height <= height { (cuts, page) = (fewer, fuller) }
+      if case let fuller = layout(fewer), fuller.height <= height {
+        cuts = fewer
+        page = fuller
+      }
     }
     return page
   }

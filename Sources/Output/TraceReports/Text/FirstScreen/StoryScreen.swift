@@ -19,9 +19,8 @@ struct StoryScreen {
   }
 
   var page: TextPage {
-    let (verdict, finding) = (
-      frame.verdict, frame.section { $0.paragraph(frame.headline.finding ?? "", .heading) }
-    )
+    let verdict = frame.verdict
+    let finding = frame.section { $0.paragraph(frame.headline.finding ?? "", .heading) }
     return frame.fitted { limits in [verdict, finding] + body(limits) + [frame.ending(limits)] }
   }
 

@@ -19,7 +19,8 @@ struct RateTable {
 
   init(_ rates: [(party: Party, rates: ErrorRates)], words: StatisticsSentences, clock: ClockWords) {
     let width = rates.map(\.rates.width).reduce(ErrorRates.hour, max)
-    (self.width, self.clock) = (width, clock)
+    self.width = width
+    self.clock = clock
     rows = rates.flatMap { party, rates in
       rates.widened(to: width).periods.map {
         Row(start: $0.start, server: words.name(party), counts: $0.counts)

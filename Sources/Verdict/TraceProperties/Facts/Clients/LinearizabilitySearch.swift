@@ -96,7 +96,7 @@ struct LinearizabilitySearch {
     var effects: Set<RegisterModel.Effect> = []
     let distinct = open.sorted { model.definite[$0].returned < model.definite[$1].returned }.filter {
       let effect = model.definite[$0].effect
-      return effect.found ?? state == state && effects.insert(effect).inserted
+      return effect.found.mayEqual(state) && effects.insert(effect).inserted
     }
     return Frame(choice: choice, state: state, choices: distinct.reversed().map { .definite($0) })
   }

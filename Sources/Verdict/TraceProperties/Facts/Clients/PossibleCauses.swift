@@ -35,13 +35,15 @@ struct PossibleCauses {
   /// The set with all possible causes of its members added.
   mutating func closure(of places: some Sequence<Int>) -> Set<Int> {
     var members = Set(places)
-    var (pending, horizon) = (Array(members), horizon(of: members))
+    var pending = Array(members)
+    var horizon = horizon(of: members)
     while let place = pending.popLast() {
       for cause in causes(of: place, before: horizon) where members.insert(cause).inserted {
         pending.append(cause)
       }
       if pending.isEmpty, case let later = self.horizon(of: members), later > horizon {
-        (pending, horizon) = (members.filter { register.calls[$0].isIndefinite }, later)
+        pending = members.filter { register.calls[$0].isIndefinite }
+        horizon = later
       }
     }
     return members

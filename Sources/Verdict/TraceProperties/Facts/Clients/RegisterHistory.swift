@@ -56,7 +56,8 @@ struct RegisterHistory {
   ///
   /// - Returns: nil if the key has appends and the content of its values is not known, or is not all strings.
   func register(before end: Int, _ texts: PayloadTexts) -> (register: Register, failures: [ClientCall])? {
-    var (calls, failures): ([ClientCall], [ClientCall]) = ([], [])
+    var calls: [ClientCall] = []
+    var failures: [ClientCall] = []
     for record in records.sorted(by: { $0.called < $1.called }) where record.called < end {
       guard let effect = record.operation.effect else { continue }
       var call = ClientCall(

@@ -41,7 +41,8 @@ struct ValueOrigins {
         if cuts.insert(end - length).inserted { pending.append(end - length) }
       }
     }
-    var (digest, start) = (PayloadHash.ofEmptyText, 0)
+    var digest = PayloadHash.ofEmptyText
+    var start = 0
     for cut in cuts.sorted() {
       digest = digest.appending(text.span.extracting(start..<cut))
       origin.bases.append(digest)

@@ -64,7 +64,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
   /// Whether the server still led, provided that no line is missing.
   private func wasLeader(before event: TraceEvent, _ context: EventContext) -> Bool {
     let mayRollBack = context.dialect.divergences.contains(.rollsBackAtElection)
-    let mayStepDown = event.observation.moment == .before || event.shownRole ?? .leader != .leader
+    let mayStepDown = event.observation.moment == .before || event.shownRole.isKnownToDiffer(from: .leader)
     return context.state.isWhole && context.state.before.office?.isHeld == true && !mayRollBack
       && !mayStepDown
   }
@@ -95,7 +95,9 @@ struct LeaderAppendOnlyProperty: FactProperty {
     _ batch: EntryBatch, _ term: Term, _ event: TraceEvent, _ context: EventContext,
     _ findings: inout Findings
   ) {
-    guard wasLeader(before: event, context), batch.entries.last?.term.value ?? term <= term else { return }
+    guard wasLeader(before: event, context), (batch.entries.last?.term.value).mayBeAtMost(term) else {
+      return
+    }
     guard let old = context.state.log.change.replaced,
       let new = batch.entries.first(where: { $0.index == old.entry.index })
     else {

@@ -141,6 +141,6 @@ struct LeaderCompletenessProperty: FactProperty {
 extension ElectedLog {
   /// Whether the end alone leaves room for an entry.
   fileprivate func reaches(_ entry: LogEntry) -> Bool {
-    end.index.value ?? entry.index >= entry.index && end.term.value ?? Term(.max) >= entry.term.value ?? .zero
+    end.index.value.mayBeAtLeast(entry.index) && end.term.value.mayBeAtLeast(entry.term.value ?? .zero)
   }
 }

@@ -121,7 +121,8 @@ package struct LinearizabilityProperty: FactProperty {
   private static func violation(
     _ proof: LinearizabilityProof, of partition: KeyHistories.Partition, _ symbols: TraceSymbols
   ) -> Violation {
-    var (proof, effort) = (proof, 0)
+    var proof = proof
+    var effort = 0
     proof.reduce { _, size in
       effort += size
       return effort <= proofEffortMaximum

@@ -103,10 +103,12 @@ struct LogMatchingProperty: FactProperty {
     let known = entries.update(key, initial: Known()) { known in
       let earlier = known
       if known.payload == nil, let payload = entry.payload.value {
-        (known.payload, known.payloadLine) = (payload, line)
+        known.payload = payload
+        known.payloadLine = line
       }
       if known.previousTerm == nil, let previous {
-        (known.previousTerm, known.previousLine) = (previous, line)
+        known.previousTerm = previous
+        known.previousLine = line
         known.predecessorLine = shown.predecessor?.line
       }
       return earlier
