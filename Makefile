@@ -188,6 +188,10 @@ without-graphviz: dependencies
 
 lint: tools spark-tools
 	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
+	$(PYTOOL)/pytest -q -p no:cacheprovider Tests/Style
+	$(PYTOOL)/python Tests/Style/refused_forms.py Sources Tests Packaging
+	$(PYTOOL)/ruff check Tests/Style
+	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy Tests/Style/refused_forms.py
 	@Packaging/require-tool shellcheck shellcheck
 	shellcheck .ci/run Scripts/install-dependencies Tests/Browser/install integrations/spark/install integrations/go/install integrations/go/test Benchmarks/Speed/install Tests/TLC/install Tests/Printing/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
 	@Packaging/require-tool eslint eslint
