@@ -19,7 +19,7 @@ struct KillMatrixTests {
     let recorded = rows.compactMap(\.withState)
     #expect(10 * recorded.count { $0.distance == 0 } >= 9 * recorded.count)
     #expect(recorded.map(\.minimizedCount).sorted()[recorded.count / 2] <= 30)
-    #expect(recorded.allSatisfy { $0.keepsFinding && $0.distance.mayBeAtLeast(0) })
+    #expect(recorded.allSatisfy { $0.keepsFinding && ($0.distance ?? 0) >= 0 })
     #expect(rows.count(where: { $0.blame.distance != nil }) >= 72)
     #expect(rows.count(where: { $0.blame.distance == 0 }) >= 68)
     for row in rows where row.kill(.figure3)?.depth != nil {

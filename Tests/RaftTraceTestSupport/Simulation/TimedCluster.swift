@@ -175,7 +175,7 @@ public struct TimedCluster {
     switch packet.body {
     case .requestVote(let index, let term):
       let isGranted =
-        isCurrent && servers[i].votedFor.mayEqual(j)
+        isCurrent && (servers[i].votedFor == nil || servers[i].votedFor == j)
         && (term, index) >= (servers[i].log.last ?? 0, servers[i].log.count)
       if isGranted {
         servers[i].votedFor = j

@@ -58,7 +58,7 @@ import Testing
       #expect(run.length == expected.reduce(0) { $0 + $1.count + 1 })
       #expect(run.last.count == expected.last?.count ?? 0)
       let line = lines[first]
-      let isError = (LineHeader(line.span)?.level).isKnownAbove(.routine)
+      let isError = (LineHeader(line.span)?.level ?? .routine) > .routine
       let plain = BlockScan.Hit(
         header: LineHeader(line.span), hasMappingWord: Self.has(filter.words, in: line),
         hasCauseWord: isError ? nil : Self.has(CauseFilter.builtIn.routineKeywords, in: line),

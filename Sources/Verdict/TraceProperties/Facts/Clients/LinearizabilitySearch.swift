@@ -1,3 +1,5 @@
+import TraceCore
+
 /// Searches for an order of the operations on one register in which each takes effect between its call and its return.
 ///
 /// Wing, Gong: Testing and Verifying Concurrent Objects (1993) · Lowe: Testing for Linearizability (2017).
