@@ -10,6 +10,39 @@ permissions:
   contents: read
 
 jobs:
+  lint:
+    runs-on: ubuntu-24.04
+    container: swift:6.3-bookworm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      # Debian has no actionlint, and the container has no micromamba to install it.
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+        env:
+          GOBIN: /usr/local/bin
+      - run: Packaging/require-tool make make
+      - run: make lint
+
+  sanitize:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      # On some kernels the thread sanitizer restarts itself without random addresses, which Docker's default profile forbids.
+      options: --security-opt seccomp=unconfined
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: Packaging/require-tool make make
+      - run: make sanitize
+
   linux:
     strategy:
       fail-fast: false
@@ -24,7 +57,7 @@ jobs:
         with:
           persist-credentials: false
       - run: Packaging/require-tool make make
-      - run: make test-swift test-package
+      - run: make test-swift test-package test-browser
       - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.runner }}

@@ -47,6 +47,27 @@ def test_compressed_trace(command, long_trace):
     assert run(*command, "trace.ndjson.gz").returncode == 0
 
 
+@pytest.fixture(scope="module")
+def flapping_link() -> bytes:
+    """A test run in which a link changes after every fourth event.
+
+    After the election it has no new name or command, so the reader never waits, and only the gate's lock orders the threads.
+    """
+    election = (SAMPLES / "partition-and-crash/trace.ndjson").read_text().splitlines()[:10]
+    event = json.dumps({"event": "observed", "server": "elm", "after": {"currentTerm": 1, "role": "follower"}})
+    changes = [json.dumps({"directive": "link", "server": "ash", "other": "elm", "state": state}) for state in ("down", "up")]
+    period = [line for change in changes for line in (change, event, event, event, event)]
+    return "\n".join([*election, *period * 2000, changes[0], event, ""]).encode()
+
+
+@pytest.mark.parametrize("command", [["check"], ["check", "--json"], ["stats"]], ids=" ".join)
+def test_changes_of_links(command: list[str], flapping_link: bytes) -> None:
+    assert len(os.sched_getaffinity(0)) > 1, "on one processor, the analyses get no threads"
+    Path("trace.ndjson").write_bytes(flapping_link)
+    result = run(*command, "trace.ndjson")
+    assert (result.returncode, result.stderr) == (0, b"")
+
+
 def test_follow(long_trace):
     assert run("check", "--follow", "-", stdin=long_trace).returncode == 0
 
