@@ -1,7 +1,7 @@
 // TraceReplay takes events and checks each against Raft's rules. It hands on a `ReplayResult`, with a
 // `Refutation` for a step that can break safety and a `ReplayDeviation` for one that cannot. Start with
-// `Step`, which judges one event, and `RuleTable`, which names the file of each rule. The folder State
-// has what the rules know about a server.
+// `Step`, which says which rules run for an event, and `RuleTable`, which names the file of each rule. The
+// stored properties of a rule list the parts of the folder State that it reads and changes.
 
 package import TraceCore
 
@@ -22,12 +22,22 @@ package struct Replay {
     var lineCount = 0
   }
 
+  /// The rules, and the cells in which they find the state; it holds nothing between two events.
+  private final class Engine {
+    let state: LentState
+    let step: Step
+
+    init(symbols: TraceSymbols) {
+      state = LentState(symbols: symbols)
+      step = Step(Wiring(state))
+    }
+  }
+
   let symbols: TraceSymbols
   private(set) var shared: Shared
   private(set) var servers = ReplayedServers()
   private(set) var groups: [ReplayedGroup] = []
-  /// It holds no state between two events, and is kept only to spare an allocation for each.
-  private var step: Step
+  private var engine: Engine
   /// By input.
   private var kinds: [Int: ShownKinds] = [:]
   private var latestKinds = ShownKinds()
@@ -38,7 +48,7 @@ package struct Replay {
 
   package init(symbols: TraceSymbols) {
     self.symbols = symbols
-    step = Step(symbols: symbols)
+    engine = Engine(symbols: symbols)
     shared = Shared(quorums: QuorumRecord(symbols: symbols))
   }
 
@@ -66,28 +76,30 @@ package struct Replay {
     if !isEarlierVote { count(event, dialect) }
     include(event, slot: slot, input: input)
     if dialect.isComplete { latestKinds.note(event.kind) }
-    if !isKnownUniquelyReferenced(&step) { step = Step(symbols: symbols) }
-    step.borrow(&servers, for: slot)
-    exchangeState(of: event.group, &carried)
+    if !isKnownUniquelyReferenced(&engine) { engine = Engine(symbols: symbols) }
+    let state = engine.state
+    state.current.begin(
+      event, dialect: dialect, kinds: latestKinds, lineCount: shared.lineCount,
+      namesProcesses: shared.namesProcesses)
+    state.current.place(
+      slot: slot, input: servers.lasting[slot].recording.key?.input ?? 0,
+      after: servers.processes[slot].previousStep.position, prior: carried.implied)
+    carried.implied.isExact = dialect.isComplete
+
+    let group = Int(event.group.rawValue)
+    state.borrow(&servers, slot: slot, &carried)
+    state.exchange(&shared, &groups[group])
     defer {
-      exchangeState(of: event.group, &carried)
-      step.giveBack(&servers)
+      state.exchange(&shared, &groups[group])
+      state.giveBack(&servers, slot: slot, &carried)
     }
-    step.begin(event, dialect: dialect, kinds: latestKinds)
     if let removed = event.summarizes {
-      step.resume(after: removed)
+      engine.step.resume(after: removed)
       return nil
     }
-    guard isEarlierVote else { return step.run() }
-    step.followVotes()
-    step.compareLogsAtVote()
+    guard isEarlierVote else { return engine.step.run() }
+    engine.step.runOnEarlierVote()
     return nil
-  }
-
-  private mutating func exchangeState(of group: GroupID, _ carried: inout CarriedState) {
-    swap(&step.carried, &carried)
-    swap(&step.group, &groups[Int(group.rawValue)])
-    swap(&step.shared, &shared)
   }
 
   /// Takes in a diagnostic that shows nothing about its server's state.
@@ -109,7 +121,7 @@ package struct Replay {
   package mutating func noteGap(input: Int) {
     inputsWithGaps.insert(input)
     shared.findings.noteGap(input: input)
-    for slot in servers.slots where servers.lasting[slot].key?.input == input {
+    for slot in servers.slots where servers.lasting[slot].recording.key?.input == input {
       servers.noteGap(in: slot)
     }
   }
@@ -128,12 +140,12 @@ package struct Replay {
     }
     latestInput = input
     servers.extend(through: slot)
-    guard servers.lasting[slot].key == nil else { return }
+    guard servers.lasting[slot].recording.key == nil else { return }
     let group = Int(event.group.rawValue)
     while groups.count <= group { groups.append(ReplayedGroup()) }
-    servers.lasting[slot].key = HistoryKey(event, input: input)
+    servers.lasting[slot].recording.key = HistoryKey(event, input: input)
     if inputsWithGaps.contains(input) { servers.noteGap(in: slot) }
-    groups[group].slots[event.server, default: []].append(slot)
+    groups[group].record.slots[event.server, default: []].append(slot)
     shared.quorums.include(slot: slot, group: group)
   }
 }

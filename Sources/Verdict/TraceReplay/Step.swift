@@ -1,10 +1,10 @@
 import TraceCore
 
-/// One event with all that is known about its server; the rules are its extensions.
+/// Says which rules run for an event, and in which order.
 ///
 /// A rule runs wherever its inputs are known. Three kinds of evidence add to what any trace shows:
 ///
-/// - If the trace has every step (`isComplete`), a step without a line did not happen. `begin` then marks the state as
+/// - If the trace has every step (`isComplete`), a step without a line did not happen. The implied state is then
 ///   exact, so that a shown value lasts until the next line. A rule about a value asks the state.
 /// - If it has every message (`hasEveryMessage`), the log and the commit index lie between bounds. Such a recorder does not
 ///   hold the server's lock. A request may be logged arbitrarily late. It is handled between the lines of its receipt and of
@@ -12,130 +12,141 @@ import TraceCore
 /// - If the program always logs some steps (`alwaysLogs`), a value lasts until one of those. A line that needs such a step is
 ///   rejected if no line is missing, and otherwise only listed as unexplained.
 ///
-/// A `settle` method checks a value that a line shows and then stores it. A parameter `k` is an index into `campaigns`.
-///
-/// `Replay` lends the state to one instance for each event, and takes it back. It is a class, so that a rule can change that
-/// state in place.
-final class Step {
-  /// What the server's lines have shown before the event.
-  var carried = CarriedState()
-  var server = ReplayedServer.blank
-  var process = ReplayedProcess.blank
-  var group = ReplayedGroup()
-  var shared: Replay.Shared
-  /// Rules reach them through `withServer`, because the slot of this server is unused.
-  private var others = ReplayedServers()
+/// A `settle` method checks a value that a line shows and then stores it.
+final class Step: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let adoptions: Adoptions
+  private let applying: Applying
+  private let candidacies: Candidacies
+  private let commitIndex: CommitIndex
+  private let corrections: Corrections
+  private let earlierEffects: EarlierEffects
+  private let electionRestriction: ElectionRestriction
+  private let elections: Elections
+  private let falseMatches: FalseMatches
+  private let givenVotes: GivenVotes
+  private let handovers: Handovers
+  private let logChanges: LogChanges
+  private let logEnds: LogEnds
+  private let membershipChanges: MembershipChanges
+  private let membershipInUse: MembershipInUse
+  private let messageStep: MessageStep
+  private let misleadingFields: MisleadingFields
+  private let offers: Offers
+  private let progress: Progress
+  private let promisedEntries: PromisedEntries
+  private let promisedVotes: PromisedVotes
+  private let reads: Reads
+  private let recordingLimits: RecordingLimits
+  private let recoveredState: RecoveredState
+  private let restarts: Restarts
+  private let roles: Roles
+  private let shownLogs: ShownLogs
+  private let shownVotes: ShownVotes
+  private let snapshots: Snapshots
+  private let storing: Storing
+  private let summarizedSteps: SummarizedSteps
+  private let terms: Terms
+  private let transitions: Transitions
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly private var ownSnapshots: ProcessSnapshots
+  @Writable private var implied: TrackedState
+  @Writable private var campaigns: RecentCampaigns
+  @Writable private var previousStep: PreviousStep
+  @Writable @Indirect private var previousState: Cited<Observation>?
+  @Writable private var handling: Handling
+  @Writable @Indirect private var inputs: RecentInputs
+  @Writable private var quorumRecord: QuorumRecord
 
-  let symbols: TraceSymbols
-  private(set) var slot = 0
-  private(set) var dialect = SourceDialect()
-  private(set) var kinds = ShownKinds()
-  /// Whether an earlier event of the server comes from the same line, so that nothing happened between the two.
-  private(set) var isContinued = false
-  /// What was known before the line.
-  private(set) var prior = CarriedState().implied
-  /// It lacks the fields of a message that would mislead.
-  private(set) var event = TraceEvent(
-    group: GroupID(0), server: ServerID(0), position: SourcePosition(file: FileID(0), line: 0),
-    kind: .observed)
-  private var uncorrectedMessage: Message?
-  private(set) var isCorrected = false
-  /// The requests that the event may answer; empty if they are unknown.
-  var answered: [OpenRequest] = []
-
-  init(symbols: TraceSymbols) {
-    self.symbols = symbols
-    shared = Replay.Shared(quorums: QuorumRecord(symbols: symbols))
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    adoptions = wiring.adoptions
+    applying = wiring.applying
+    candidacies = wiring.candidacies
+    commitIndex = wiring.commitIndex
+    corrections = wiring.corrections
+    earlierEffects = wiring.earlierEffects
+    electionRestriction = wiring.electionRestriction
+    elections = wiring.elections
+    falseMatches = wiring.falseMatches
+    givenVotes = wiring.givenVotes
+    handovers = wiring.handovers
+    logChanges = wiring.logChanges
+    logEnds = wiring.logEnds
+    membershipChanges = wiring.membershipChanges
+    membershipInUse = wiring.membershipInUse
+    messageStep = wiring.messageStep
+    misleadingFields = wiring.misleadingFields
+    offers = wiring.offers
+    progress = wiring.progress
+    promisedEntries = wiring.promisedEntries
+    promisedVotes = wiring.promisedVotes
+    reads = wiring.reads
+    recordingLimits = wiring.recordingLimits
+    recoveredState = wiring.recoveredState
+    restarts = wiring.restarts
+    roles = wiring.roles
+    shownLogs = wiring.shownLogs
+    shownVotes = wiring.shownVotes
+    snapshots = wiring.snapshots
+    storing = wiring.storing
+    summarizedSteps = wiring.summarizedSteps
+    terms = wiring.terms
+    transitions = wiring.transitions
+    _recording = ReadOnly(wiring.state.server.recording)
+    _ownSnapshots = ReadOnly(wiring.state.process.ownSnapshots)
+    _implied = Writable(wiring.state.implied)
+    _campaigns = Writable(wiring.state.server.campaigns)
+    _previousStep = Writable(wiring.state.process.previousStep)
+    _previousState = Writable(wiring.state.process.previousState)
+    _handling = Writable(wiring.state.process.handling)
+    _inputs = Writable(wiring.state.process.inputs)
+    _quorumRecord = Writable(wiring.state.quorumRecord)
   }
-
-  /// Takes the servers' state, until `giveBack` returns it.
-  func borrow(_ servers: inout ReplayedServers, for slot: Int) {
-    self.slot = slot
-    swap(&server, &servers.lasting[slot])
-    swap(&process, &servers.processes[slot])
-    swap(&others, &servers)
-  }
-
-  func giveBack(_ servers: inout ReplayedServers) {
-    swap(&others, &servers)
-    swap(&server, &servers.lasting[slot])
-    swap(&process, &servers.processes[slot])
-  }
-
-  func begin(_ event: TraceEvent, dialect: SourceDialect, kinds: ShownKinds) {
-    self.event = event
-    self.dialect = dialect
-    self.kinds = dialect.isComplete ? kinds : ShownKinds()
-    isCorrected = false
-    answered = []
-    isContinued = process.position == event.position
-    prior = implied
-    implied.isExact = dialect.isComplete
-    process.isExact = dialect.isComplete
-  }
-
-  /// Gives access to any server, including this one; `body` must use only its argument.
-  func withServer<Result>(_ slot: Int, _ body: (inout ReplayedServer) -> Result) -> Result {
-    slot == self.slot ? body(&server) : body(&others.lasting[slot])
-  }
-
-  func withProcess<Result>(_ slot: Int, _ body: (inout ReplayedProcess) -> Result) -> Result {
-    slot == self.slot ? body(&process) : body(&others.processes[slot])
-  }
-
-  var state: Observation { event.observation }
-
-  /// The event's message as its line has it.
-  var writtenMessage: Message? { isCorrected ? uncorrectedMessage : event.message }
-
-  var implied: TrackedState {
-    get { carried.implied }
-    _modify { yield &carried.implied }
-  }
-
-  var input: Int { server.key?.input ?? 0 }
-  var isComplete: Bool { dialect.isComplete }
-  var isAfter: Bool { event.observation.moment == .after }
-
-  /// Whether every message that a server receives has a line before its effects.
-  var showsEveryCause: Bool { isComplete && dialect.showsMessages && !has(.untracedMessages) }
-
-  /// Whether a server may drop its uncommitted entries at an election or a step-down.
-  var rollsBack: Bool { has(.rollsBackAtElection) || has(.rollsBackAtStepDown) }
-
-  func has(_ divergence: Divergence) -> Bool { dialect.divergences.contains(divergence) }
-
-  func areOne(_ a: ServerID, _ b: ServerID) -> Bool { a == b || symbols.canonical(a) == symbols.canonical(b) }
 
   /// - Returns: what the properties must see, if that differs from the line.
   func run() -> EventKind? {
     if case .troubleReported(let report) = event.kind {
-      shared.quorums.consider(diagnostic: event)
-      if state.isEmpty { return provenVote(in: report) }
+      quorumRecord.consider(diagnostic: event)
+      if state.isEmpty { return shownVotes.provenVote(in: report) }
     }
-    followRecording()
-    guard let kind = correctedMessage() else {
+    recordingLimits.followRecording()
+    guard let kind = corrections.correctedMessage() else {
       judge()
-      return withoutMisleadingFields(event.kind)
+      return misleadingFields.withoutMisleadingFields(event.kind)
     }
-    uncorrectedMessage = event.message
-    event.kind = kind
-    isCorrected = true
+    current.correct(to: kind)
     judge()
-    return withoutMisleadingFields(kind) ?? kind
+    return misleadingFields.withoutMisleadingFields(kind) ?? kind
+  }
+
+  /// Takes in a summary, whose state is not judged.
+  func resume(after removed: RemovedSteps) {
+    let earlier = recorder.findings
+    summarizedSteps.allow(for: removed)
+    _ = run()
+    recorder.findings = earlier
+  }
+
+  /// Takes in an event that only gives the term of a vote that an earlier line has shown.
+  func runOnEarlierVote() {
+    givenVotes.followVotes()
+    electionRestriction.compareLogsAtVote()
   }
 
   private func judge() {
-    followLogChange()
-    if event.kind.name != .configurationProposed { followMembership() }
-    checkRecovery()
-    if showsEarlierState { checkVoteIsRemembered() }
-    if event.isStart { restart() }
+    membershipInUse.followLogChange()
+    if event.kind.name != .configurationProposed { membershipChanges.followMembership() }
+    recoveredState.checkRecovery()
+    if showsEarlierState { givenVotes.checkVoteIsRemembered() }
+    if event.isStart { restarts.restart() }
     implied.logged.formUnion(event.alwaysLogs)
-    if !process.receivedSnapshots.isEmpty { resumeSnapshot() }
-    if event.kind == .stop || event.kind == .crash { withdrawAdoption() }
+    if !ownSnapshots.received.isEmpty { snapshots.resumeSnapshot() }
+    if event.kind == .stop || event.kind == .crash { adoptions.withdrawAdoption() }
 
-    let isOutdated = showsOutdatedState
+    let isOutdated = adoptions.showsOutdatedState
     if isOutdated || event.isStart {
       carryOut()
       checkStateAgainstMessages()
@@ -144,27 +155,27 @@ final class Step {
     } else {
       settleThenCarryOut()
     }
-    checkShownCommit()
-    checkAppliedWithinCommit()
-    followReads()
-    followTransfer()
-    followVotes()
-    compareLogsAtVote()
-    checkCandidate()
-    followChanges()
-    followMatches()
-    noteStored()
+    commitIndex.checkShownCommit()
+    applying.checkAppliedWithinCommit()
+    reads.followReads()
+    handovers.followTransfer()
+    givenVotes.followVotes()
+    electionRestriction.compareLogsAtVote()
+    candidacies.checkCandidate()
+    commitIndex.followChanges()
+    falseMatches.followMatches()
+    storing.noteStored()
     if isComplete, !isOutdated { end() }
   }
 
   private func settleThenCarryOut() {
     let isEnd = event.kind == .stop || event.kind == .crash
-    if event.isReceipt || !precedesAdoption, !isEnd || !state.isEmpty {
+    if event.isReceipt || !adoptions.precedesAdoption, !isEnd || !state.isEmpty {
       settleTermAndRole()
       settleRest()
     }
     checkStateAgainstMessages()
-    if isComplete { allowForEarlierEffects() }
+    if isComplete { earlierEffects.allowForEarlierEffects() }
     carryOut()
   }
 
@@ -184,36 +195,37 @@ final class Step {
   /// Applies the effect of an event itself, apart from its observation.
   private func carryOut() {
     switch event.kind {
-    case .messageReceived(let message): receive(message)
-    case .messageSent(let message): send(message)
-    case .roleChanged(let role): announce(role)
-    case .campaignStarted: timeOut()
-    case .voteDecided(let vote): decide(vote)
-    case .leaderObserved(let leader): follow(leader)
-    case .entriesAppended(let batch): append(batch)
-    case .logTruncated(let index): truncate(from: index)
-    case .snapshotInstalled(let snapshot): install(snapshot)
-    case .snapshotTaken(let snapshot): take(snapshot)
-    case .configurationProposed: followMembership()
-    case .configurationInUse(let change): use(change.configuration)
-    case .applied(let entry): apply(entry)
-    case .committed(let commit): if process.isExact, !isAfter { settleCommit(commit.index, isAdvance: true) }
+    case .messageReceived(let message): messageStep.receive(message)
+    case .messageSent(let message): messageStep.send(message)
+    case .roleChanged(let role): roles.announce(role)
+    case .campaignStarted: roles.timeOut()
+    case .voteDecided(let vote): shownVotes.decide(vote)
+    case .leaderObserved(let leader): roles.followLeader(leader)
+    case .entriesAppended(let batch): logChanges.append(batch)
+    case .logTruncated(let index): logChanges.truncate(from: index)
+    case .snapshotInstalled(let snapshot): snapshots.install(snapshot)
+    case .snapshotTaken(let snapshot): snapshots.take(snapshot)
+    case .configurationProposed: membershipChanges.followMembership()
+    case .configurationInUse(let change): transitions.use(change.configuration)
+    case .applied(let entry): applying.apply(entry)
+    case .committed(let commit):
+      if followsEachStep, !isAfter { commitIndex.settleCommit(commit.index, isAdvance: true) }
     default: break
     }
   }
 
   private func settleTermAndRole() {
-    settleTerm()
-    settleRole()
+    terms.settleTerm()
+    roles.settleRole()
   }
 
   private func settleRest() {
-    settleVote()
-    if process.isExact { settleLog() }
-    settleConfiguration()
-    guard process.isExact else { return }
-    settleCommit(event.commitInShownTerm, isAdvance: isAfter && event.kind.name == .committed)
-    settleApplied()
+    shownVotes.settleVote()
+    if followsEachStep { logEnds.settleLog() }
+    membershipInUse.settleConfiguration()
+    guard followsEachStep else { return }
+    commitIndex.settleCommit(event.commitInShownTerm, isAdvance: isAfter && event.kind.name == .committed)
+    applying.settleApplied()
   }
 
   /// Compares the state on a line with the bounds that the server's messages give.
@@ -222,52 +234,30 @@ final class Step {
     // A step that writes entries again passes through a shorter log.
     let hasWholeLog =
       !event.isStart && event.kind.name != .logTruncated && event.kind.name != .entriesAppended
-    defer { if hasWholeLog, keepsPromises { checkPromisedEntry() } }
-    guard server.hasEveryMessage else { return }
-    guard let term = state.currentTerm.value else { return checkCommitOfUnknownTerm() }
-    process.inputs.show(term)
+    defer { if hasWholeLog, keepsPromises { promisedEntries.checkPromisedEntry() } }
+    guard recording.hasEveryMessage else { return }
+    guard let term = state.currentTerm.value else { return commitIndex.checkCommitOfUnknownTerm() }
+    inputs.show(term)
     let precedesElections = term == .zero || event.isStart && term == Term(1)
-    if server.restart == nil, precedesElections { noteFounding(state.lastLog.value) }
+    if recording.restart == nil, precedesElections { offers.noteFounding(state.lastLog.value) }
     if !event.isStart {
-      if !isComplete { shared.findings.result.showsStates = true }
-      if event.shownRole == .leader, let k = server.campaign(term) { lead(k, .leads(term)) }
-      checkShownMembership(term)
-      checkRoleOfNonVoter(term)
-      checkShownLog(term)
-      checkShownVote(term)
-      if let commit = event.commitInShownTerm { checkCause(ofCommit: commit, term) }
+      if !isComplete { recorder.findings.result.showsStates = true }
+      if event.shownRole == .leader, let k = campaigns.findOrAdd(term) { elections.lead(k, .leads(term)) }
+      membershipChanges.checkShownMembership(term)
+      handovers.checkRoleOfNonVoter(term)
+      shownLogs.checkShownLog(term)
+      promisedVotes.checkShownVote(term)
+      if let commit = event.commitInShownTerm { commitIndex.checkCause(ofCommit: commit, term) }
     }
-    checkShownSnapshot(term)
-    process.shown = Cited(state, by: event)
+    snapshots.checkShownSnapshot(term)
+    previousState = Cited(state, by: event)
   }
 
   private func end() {
-    followConfiguration()
-    followVolatileState()
-    process.position = event.position
-    if !event.isBackground { process.causeIsFresh = event.isReceipt }
-    process.isUpToDate = event.isReceipt || isAfter
-  }
-}
-
-extension TraceEvent {
-  var isRoleChange: Bool { kind.name == .roleChanged }
-  var isReceipt: Bool { kind.name == .messageReceived }
-
-  /// Whether the event changes no term, vote, role or log entry, and so can happen while a message is being handled.
-  var isBackground: Bool {
-    switch kind {
-    case .persisted, .observed, .applied, .snapshotTaken: true
-    default: changesNoServer
-    }
-  }
-
-  var changesNoServer: Bool {
-    switch kind {
-    case .serverNamed, .clientCalled, .clientReturned, .leaseHeld, .troubleReported, .messageDropped,
-      .messageDuplicated:
-      true
-    default: false
-    }
+    membershipInUse.followConfiguration()
+    progress.followVolatileState()
+    previousStep.position = event.position
+    if !event.isBackground { handling.causeIsFresh = event.isReceipt }
+    previousStep.isUpToDate = event.isReceipt || isAfter
   }
 }

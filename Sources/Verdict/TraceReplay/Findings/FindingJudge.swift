@@ -12,7 +12,7 @@ struct FindingJudge {
     case unknownConfiguration
   }
 
-  let group: ReplayedGroup
+  let group: GroupTerms
   let quorums: QuorumRecord
   /// Empty before the trace ends.
   var servers: [ReplayedServer] = []

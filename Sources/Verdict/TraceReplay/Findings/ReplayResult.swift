@@ -48,7 +48,7 @@ package struct ReplayResult {
     for finding in found.sample.findings { judge(finding, replay) }
     proven += Self.falseMatches(in: replay)
     contradictions += replay.groups.flatMap {
-      $0.unwritten.contradictions(replay) + $0.secondVotes.findings(in: $0, replay.symbols)
+      $0.unwritten.contradictions(replay) + $0.secondVotes.findings(in: $0.record, replay.symbols)
     }
     listRefutations()
 
@@ -70,7 +70,7 @@ package struct ReplayResult {
 
   private static func falseMatches(in replay: Replay) -> [Finding] {
     let all = replay.groups.indices.flatMap { group in
-      replay.groups[group].matches.sorted { $0.key < $1.key }.flatMap {
+      replay.groups[group].claimedMatches.sorted { $0.key < $1.key }.flatMap {
         $0.value.findings(in: GroupID(UInt32(group)), replay)
       }
     }
@@ -100,7 +100,7 @@ package struct ReplayResult {
       guard line.hasDistinctServers(replay.symbols) else { return }
     }
     let judge = FindingJudge(
-      group: replay.groups[Int(line.group.rawValue)], quorums: replay.shared.quorums,
+      group: replay.groups[Int(line.group.rawValue)].record, quorums: replay.shared.quorums,
       servers: replay.servers.lasting)
     switch judge.outcome(of: finding) {
     case .proven(let finding):

@@ -18,6 +18,9 @@ struct RecentInputs {
 
   var last: Cited<Message>? { lines.last }
 
+  /// The latest message, if that is a reply.
+  var lastReply: Cited<Message>? { last.flatMap { $0.value.body.isResponse ? $0 : nil } }
+
   mutating func receive(_ line: Cited<Message>) {
     if lines.count == Self.lineMaximum { lines.removeFirst() }
     lines.append(line)

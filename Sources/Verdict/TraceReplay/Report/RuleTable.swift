@@ -158,7 +158,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.2, Figure 4",
         harmlessness:
           "A leader that campaigns has the same effect as one that steps down and then times out.",
-        file: "Roles")
+        file: "Candidacies")
     case .campaignerIsVoter:
       Row(
         step: Step(.electionTimeout), sentence: "only a voter campaigns",
@@ -179,7 +179,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "votedFor(i)′ = i",
         reference: "Raft §5.2, Figure 2",
         harmlessness: "A follower that votes for itself only wastes its vote.",
-        dialectParameter: "asksItself", file: "Votes")
+        dialectParameter: "asksItself", file: "Ballots")
     case .senderIsCandidate:
       Row(
         step: Step(.startElection), sentence: "only a candidate asks for votes",
@@ -194,7 +194,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.4.1, Figure 2",
         harm: "A candidate that overstates its log can be elected without a committed entry.",
         harmlessness: "A candidate that understates its log can only lose votes.",
-        dialectParameter: "comparesCommittableLogs", file: "Elections")
+        dialectParameter: "comparesCommittableLogs", file: "VoteRequests")
     case .voteIsAsked:
       Row(
         step: Step(.handleRequestVoteRequest),
@@ -204,13 +204,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.2, Figure 2",
         harm:
           "Without a request the voter cannot compare logs, so it can elect a server that lacks a committed entry.",
-        file: "Votes")
+        file: "Ballots")
     case .voteIsKept:
       Row(
         step: Step(.handleRequestVoteRequest), sentence: "a server casts at most one vote per term",
         formula: "votedFor(i)′ = votedFor(i) unless that is none", reference: "Raft §5.2, Figure 2",
         harm: "Two candidates can win the same term.",
-        harmlessness: "A candidate that gives up its election no longer uses its own vote.", file: "Votes",
+        harmlessness: "A candidate that gives up its election no longer uses its own vote.", file: "Ballots",
         sharedCondition: "mayVote")
     case .voteLogUpToDate:
       Row(
@@ -224,7 +224,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         step: Step(.handleRequestVoteRequest),
         sentence: "a server grants its vote to at most one candidate per term",
         formula: "votedFor(i)′ = request.candidateId", reference: "Raft §5.2, Figure 2",
-        harm: "Two candidates can win the same term.", file: "Votes", sharedCondition: "mayVote")
+        harm: "Two candidates can win the same term.", file: "Ballots", sharedCondition: "mayVote")
     case .leaderWasCandidate:
       Row(
         step: Step(.becomeLeader), sentence: "only a candidate becomes leader",
@@ -435,21 +435,21 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "A server that restarts in an earlier term can vote again in it, or follow a deposed leader.",
         harmlessness:
           "A server that restarts in a later term at worst causes an election, as a timeout would.",
-        dialectParameter: "untracedMessages", file: "Persistence")
+        dialectParameter: "untracedMessages", file: "RecoveredState")
     case .restartKeepsVote:
       Row(
         step: Step(.restart),
         sentence: "a server stores its vote before it answers, and keeps it across restarts",
         formula: "votedFor(i)′ = votedFor(i)",
         reference: "Raft Figure 2, persistent state", harm: "The server can vote twice in one term.",
-        file: "Persistence")
+        file: "RecoveredState")
     case .restartKeepsLog:
       Row(
         step: Step(.restart),
         sentence: "a server stores entries before it acknowledges them, and keeps them across restarts",
         formula: "log(i)′ = log(i)",
         reference: "Raft Figure 2, persistent state",
-        harm: "The server can lose entries that a leader has counted as stored.", file: "Persistence")
+        harm: "The server can lose entries that a leader has counted as stored.", file: "PromisedEntries")
     case .changeIsOneStep:
       Row(
         step: Step(.changeMembership),
@@ -600,7 +600,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a follower keeps an entry that it has acknowledged, unless a later leader replaces it",
         formula: "log(i) holds every entry that i acknowledged", reference: "Raft §5.3, Figure 2",
         relation: .atLeast, harm: "The leader can commit an entry that no quorum has stored.",
-        file: "Persistence", releasedAs: .truncateOnlyOnConflict)
+        file: "PromisedEntries", releasedAs: .truncateOnlyOnConflict)
     case .installKeepsTerm:
       Row(
         step: Step(.handleInstallSnapshotRequest),
@@ -616,7 +616,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a follower acknowledges entries only once they are on stable storage",
         formula: "matchIndex ≤ last index on i's disk", reference: "Raft Figure 2, persistent state",
         relation: .atMost,
-        harm: "The leader can commit an entry that a crash then removes.", file: "UnwrittenCommits",
+        harm: "The leader can commit an entry that a crash then removes.", file: "DiskWrites",
         releasedAs: .restartKeepsLog)
     case .commandIsApplied:
       Row(

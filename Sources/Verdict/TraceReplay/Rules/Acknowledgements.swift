@@ -1,66 +1,88 @@
 import TraceCore
 
-/// A heartbeat that a follower accepted although no message had brought it the previous entry.
-///
-/// Some followers acknowledge a heartbeat unchecked and take nothing from it, so this alone proves nothing.
-struct UnfoundedMatch {
-  var group: GroupID
-  var previous: LogPosition
-  var request: Witness
-  var response: Witness
-  /// The index up to which other requests had matched.
-  var matched: LogIndex
-  /// Whether the response can answer no other request, and no later request has brought the entry.
-  var isStanding: Bool
-
-  /// The acceptance as the wrong step, with a line that shows its effect on an index.
-  func finding(for index: LogIndex, effect: Witness? = nil) -> Finding {
-    let refutation = Refutation(
-      group: group, server: response.server, position: response.position, shown: response.statement,
-      nearMisses: [NearMiss(lacking: previous)], causes: [request, effect].compactMap(\.self))
-    return Finding(refutation: refutation).violating(
-      .acknowledgedBehindOther(response.server, index, previous: previous, own: nil))
-  }
-}
-
-extension NearMiss {
-  /// A follower has accepted a request without holding the entry before it.
-  init(lacking previous: LogPosition, found: ReplayValue? = nil) {
-    self.init(of: .acceptNeedsPrevious, expected: .position(previous), found: found)
-  }
-}
-
 /// A follower acknowledges what a request has verified, and only if it holds the entry before that request.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 2).
-extension Step {
+final class Acknowledgements: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let knownCommits: KnownCommits
+  private let membershipInUse: MembershipInUse
+  private let peers: Peers
+  private let possibleEntries: PossibleEntries
+  private let promisedEntries: PromisedEntries
+  private let promising: Promising
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var answered: [OpenRequest]
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly private var handling: Handling
+  @ReadOnly private var commitState: CommitState
+  @Writable private var promises: Promises
+  @Writable private var offered: OfferedEntries
+  @Writable @Indirect private var following: Following
+  @Writable private var logHistory: LogHistory
+  @Writable @Indirect private var ownLog: ShownLog
+  @Writable @Indirect private var appliedEntries: AppliedEntries
+  @Writable private var group: GroupTerms
+  @Writable private var otherServers: ReplayedServers
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    knownCommits = wiring.knownCommits
+    membershipInUse = wiring.membershipInUse
+    peers = wiring.peers
+    possibleEntries = wiring.possibleEntries
+    promisedEntries = wiring.promisedEntries
+    promising = wiring.promising
+    _implied = ReadOnly(wiring.state.implied)
+    _answered = ReadOnly(wiring.state.answered)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
+    _handling = ReadOnly(wiring.state.process.handling)
+    _commitState = ReadOnly(wiring.state.process.commitState)
+    _promises = Writable(wiring.state.server.promises)
+    _offered = Writable(wiring.state.server.offered)
+    _following = Writable(wiring.state.server.following)
+    _logHistory = Writable(wiring.state.server.logHistory)
+    _ownLog = Writable(wiring.state.process.ownLog)
+    _appliedEntries = Writable(wiring.state.process.appliedEntries)
+    _group = Writable(wiring.state.group.record)
+    _otherServers = Writable(wiring.state.otherServers)
+  }
+
   /// Compares an acknowledgement with the follower's log at each step.
   func checkAcknowledgedIndex(_ message: Message, hasOwnTerm: Bool) {
     guard message.body.isPositive == true, let index = message.body.reachedIndex,
       let term = message.term.value ?? implied.term
     else { return }
-    let isBeyondLog = hasOwnTerm && index > process.log.last ?? index
-    if isBeyondLog { refuteSent(missOfMatch(index, verified: process.log.last ?? .zero)) }
+    let isBeyondLog = hasOwnTerm && index > ownLog.last ?? index
+    if isBeyondLog { recorder.refuteSent(missOfMatch(index, verified: ownLog.last ?? .zero)) }
     guard !has(.acknowledgesLastIndex) else { return }
-    let requests = server.following.term == term ? server.following.acceptable : Following.Acceptable()
-    if server.following.term == term, index > .zero { credit(.acceptNeedsPrevious) }
-    let followsCause = hasOwnTerm && dialect.showsMessages && !process.hasUnknownEffect
+    let requests = following.term == term ? following.acceptable : Following.Acceptable()
+    if following.term == term, index > .zero { recorder.credit(.acceptNeedsPrevious) }
+    let followsCause = hasOwnTerm && dialect.showsMessages && !handling.hasUnknownEffect
     if index <= requests.reach {
       if followsCause, !isBeyondLog { checkStoredAsSent(through: index, in: term) }
       return
     }
     // A stale request may be answered with the commit index.
-    let isWrong = followsCause && !(has(.acknowledgesCommitted) && index <= process.commitIndex ?? index)
+    let isWrong = followsCause && !(has(.acknowledgesCommitted) && index <= commitState.index ?? index)
     guard let refusal = requests.refusals.last(where: { $0.reach == index }) else {
-      if isWrong, acceptable(in: term) != nil { refuteSent(missOfMatch(index, verified: requests.reach)) }
+      if isWrong, knownCommits.acceptable(in: term) != nil {
+        recorder.refuteSent(missOfMatch(index, verified: requests.reach))
+      }
       return
     }
-    let highestCommit = state.commitIndex.value ?? refusal.last.map { max($0, server.highestCommit) }
+    let highestCommit = state.commitIndex.value ?? refusal.last.map { max($0, commitBounds.highest) }
     guard isWrong || index > highestCommit ?? index else { return }
     let previous = refusal.previous.value
     let own: ReplayValue? = refusal.ownTerm.map { .position(LogPosition(term: $0, index: previous.index)) }
-    if !isBeyondLog { refuteSent(NearMiss(lacking: previous, found: own ?? refusal.last.map { .index($0) })) }
-    violate(
+    if !isBeyondLog {
+      recorder.refuteSent(NearMiss(lacking: previous, found: own ?? refusal.last.map { .index($0) }))
+    }
+    recorder.violate(
       .acknowledgedBehindOther(event.server, index, previous: previous, own: refusal.ownTerm),
       refusal.previous.witness(.askedToAppend(after: previous)), event.witness(.acknowledged(index)))
   }
@@ -71,19 +93,19 @@ extension Step {
 
   /// An acknowledgement claims that the request's entries are in the log, and promises to keep them.
   private func checkStoredAsSent(through index: LogIndex, in term: Term) {
-    if let pending = process.pending, pending.reach == index, pending.isAcceptable != false {
-      if let first = pending.accepted.firstDifference(from: process.log, after: pending.previous) {
-        let stored = process.log.position(at: first).map(ReplayValue.position)
-        server.hasWrongLog = true
-        return refuteSent(
-          missOfStored(stored, sent: pending.accepted.position(at: first).map { .position($0) }))
+    if let pending = handling.pending, pending.reach == index, pending.isAcceptable != false {
+      if let first = pending.accepted.firstDifference(from: ownLog, after: pending.previous) {
+        let stored = ownLog.position(at: first).map(ReplayValue.position)
+        logHistory.isWrong = true
+        return recorder.refuteSent(
+          LogChanges.missOfStored(stored, sent: pending.accepted.position(at: first).map { .position($0) }))
       }
-      if process.log.last == index { process.log = pending.accepted }
+      if ownLog.last == index { ownLog = pending.accepted }
     }
-    guard index > server.promises.held?.index ?? .zero || server.promises.held?.restart != nil else { return }
-    hold(
+    guard index > promises.held?.index ?? .zero || promises.held?.restart != nil else { return }
+    promising.hold(
       Promises.Entry(
-        term: term, index: index, entryTerm: process.log.knownTerm(at: index),
+        term: term, index: index, entryTerm: ownLog.knownTerm(at: index),
         witness: event.witness(sentStatement)))
   }
 
@@ -93,9 +115,9 @@ extension Step {
     guard let latest = answered.last else { return }
     // Some followers acknowledge a heartbeat without a look at their log, so only entries make a promise.
     let acceptsEntries = answered.allSatisfy { $0.term == term && $0.hasEntries }
-    checkTruncation(during: latest, in: term)
-    if server.hasEveryMessage, acceptsEntries { checkPreviousWasOffered(latest) }
-    if server.hasEveryMessage, let match, term == server.following.term { checkWithinRequests(match, latest) }
+    promisedEntries.checkTruncation(during: latest, in: term)
+    if recording.hasEveryMessage, acceptsEntries { checkPreviousWasOffered(latest) }
+    if recording.hasEveryMessage, let match, term == following.term { checkWithinRequests(match, latest) }
     guard acceptsEntries,
       let request = answered.lazy.compactMap(\.append).min(by: { $0.reach ?? .zero < $1.reach ?? .zero }),
       let reach = request.reach, match.mayBeAtLeast(reach)
@@ -103,46 +125,49 @@ extension Step {
 
     let witness = event.witness(sentStatement)
     if answered.count == 1 {
-      process.applied.accept(latest.line, with: witness)
-      noteReplacedConfiguration(by: latest)
+      appliedEntries.accept(latest.line, with: witness)
+      membershipInUse.noteReplacedConfiguration(by: latest)
     }
     let promise = Promises.Entry(
       term: term, index: reach, entryTerm: request.entry(at: reach)?.term.value,
       witness: response.matchIndex.isKnown ? witness : event.witness(.acknowledged(reach)))
-    hold(promise)
-    let isKnown = server.promises.acknowledged.map {
+    promising.hold(promise)
+    let isKnown = promises.acknowledged.map {
       $0.restart == nil && ($0.term, $0.index) >= (term, reach)
     }
-    if isKnown != true { server.promises.acknowledged = promise }
+    if isKnown != true { promises.acknowledged = promise }
   }
 
   /// A follower cannot have the preceding entry if no message has ever brought it.
   private func checkPreviousWasOffered(_ request: OpenRequest) {
     guard let previous = request.append?.prevLog.value else { return }
-    tested(.acceptNeedsPrevious)
-    guard answered.allSatisfy({ !$0.value.isOffered && $0.append?.prevLog.value.map(mayHold) == false })
+    recorder.tested(.acceptNeedsPrevious)
+    guard
+      answered.allSatisfy({
+        !$0.value.isOffered && $0.append?.prevLog.value.map(possibleEntries.mayHold) == false
+      })
     else {
       return
     }
     let index = request.append?.reach ?? previous.index
-    let found = finding(sentStatement, NearMiss(lacking: previous), because: [request.line.receipt])
-    recordUnlessAlone(
+    let found = recorder.finding(sentStatement, NearMiss(lacking: previous), because: [request.line.receipt])
+    recorder.recordUnlessAlone(
       found.violating(.acknowledgedBehindOther(event.server, index, previous: previous, own: nil)),
       in: request.term)
-    for request in answered { server.offered.add(request.message) }
+    for request in answered { offered.add(request.message) }
   }
 
   private func checkWithinRequests(_ match: LogIndex, _ request: OpenRequest) {
-    tested()
-    let term = server.following.term
+    recorder.tested()
+    let term = following.term
     // What is committed agrees with every leader, and may be older than the trace.
-    guard match > max(server.following.reach, server.learnedCommit), !mayHaveUnseenRequest(of: term),
-      match >= min(server.firstNewIndex, group[term].lastElectedIndex?.next ?? LogIndex(.max))
+    guard match > max(following.reach, commitBounds.learned), !possibleEntries.mayHaveUnseenRequest(of: term),
+      match >= min(commitBounds.firstNewIndex, group[term].lastElectedIndex?.next ?? LogIndex(.max))
     else { return }
-    record(
-      finding(
-        sentStatement, missOfMatch(match, verified: server.following.reach), because: [request.line.receipt]))
-    server.following.reach = match
+    recorder.record(
+      recorder.finding(
+        sentStatement, missOfMatch(match, verified: following.reach), because: [request.line.receipt]))
+    following.reach = match
   }
 
   /// Notes how much of its log a follower's reply may report, and how far it says that the log matches.
@@ -159,7 +184,7 @@ extension Step {
       group[event.server, term] = replies
     }
     guard !isRejection else { return }
-    if answered.isEmpty { server.following.matched = max(server.following.reach, server.following.matched) }
+    if answered.isEmpty { following.matched = max(following.reach, following.matched) }
     for request in answered {
       noteMatch(max(request.append?.reach ?? LogIndex(.max), match ?? .zero), by: request)
     }
@@ -167,35 +192,36 @@ extension Step {
 
   private func noteMatch(_ reach: LogIndex, by request: OpenRequest) {
     guard !request.value.isOffered, let previous = request.append?.prevLog.value, previous.index == reach,
-      !mayHold(previous)
+      !possibleEntries.mayHold(previous)
     else {
-      if !shared.findings.suspects.isEmpty,
-        shared.findings.suspects[.acceptNeedsPrevious]?.server == event.server
+      if !recorder.findings.suspects.isEmpty,
+        recorder.findings.suspects[.acceptNeedsPrevious]?.server == event.server
       {
-        shared.findings.suspects[.acceptNeedsPrevious] = nil
+        recorder.findings.suspects[.acceptNeedsPrevious] = nil
       }
-      server.following.matched = max(server.following.matched, reach)
-      server.following.unfounded?.isStanding = false
+      following.matched = max(following.matched, reach)
+      following.unfounded?.isStanding = false
       return
     }
     let unfounded = UnfoundedMatch(
       group: event.group, previous: previous, request: request.line.receipt,
       response: event.witness(sentStatement),
-      matched: max(server.following.matched, server.settledCommit), isStanding: answered.count == 1)
-    server.following.unfounded = unfounded
+      matched: max(following.matched, commitBounds.settled), isStanding: answered.count == 1)
+    following.unfounded = unfounded
     if unfounded.isStanding, request.append?.leaderCommit.value ?? .zero > unfounded.matched {
-      shared.findings.suspects[.acceptNeedsPrevious] = unfounded.finding(for: reach).refutation
+      recorder.findings.suspects[.acceptNeedsPrevious] = unfounded.finding(for: reach).refutation
     }
   }
 
   /// Blames a follower if a commit needs its acknowledgement of an entry that it cannot have.
   func checkMatchesAreFounded(for backing: Backing, _ commit: LogIndex, _ shown: Statement) {
     let claims: [(slot: Int, match: UnfoundedMatch)] = backing.supporters.compactMap { supporter in
-      guard let slot = slot(of: supporter.server), let match = withServer(slot, { $0.following.unfounded })
+      guard let slot = peers.slot(of: supporter.server),
+        let match = peers.withFollowing(of: slot, { $0.unfounded })
       else {
         return nil
       }
-      let isOfTerm = withServer(slot, { $0.following.term }) == backing.term
+      let isOfTerm = peers.withFollowing(of: slot, { $0.term }) == backing.term
       return isOfTerm && match.isStanding && match.matched < commit ? (slot, match) : nil
     }
     guard let first = claims.first(where: { $0.match.previous.index >= commit }) else { return }
@@ -203,7 +229,19 @@ extension Step {
       backing.includes(voter) && !claims.contains { $0.match.response.server == voter }
     }
     guard count != .reached else { return }
-    recordUnlessAlone(first.match.finding(for: commit, effect: event.witness(shown)), in: backing.term)
-    withServer(first.slot) { $0.following.unfounded?.isStanding = false }
+    recorder.recordUnlessAlone(
+      first.match.finding(for: commit, effect: event.witness(shown)), in: backing.term)
+    if first.slot == slot {
+      following.unfounded?.isStanding = false
+    } else {
+      otherServers.lasting[first.slot].following.unfounded?.isStanding = false
+    }
+  }
+}
+
+extension NearMiss {
+  /// A follower has accepted a request without holding the entry before it.
+  init(lacking previous: LogPosition, found: ReplayValue? = nil) {
+    self.init(of: .acceptNeedsPrevious, expected: .position(previous), found: found)
   }
 }

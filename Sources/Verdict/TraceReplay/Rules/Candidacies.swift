@@ -4,8 +4,40 @@ import TraceEvidence
 /// A candidate campaigns in a term that is new to it, votes for itself, and has no entry of that term.
 ///
 /// Raft §5.2 and Figure 2 (Candidates). If lines may be missing, the new term need not be the old one plus one.
-extension Step {
-  func missOfCampaign(from term: Term, in shown: Term) -> NearMiss {
+final class Candidacies: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let ballots: Ballots
+  private let handovers: Handovers
+  private let missingSteps: MissingSteps
+  private let transitions: Transitions
+  @ReadOnly private var carried: CarriedState
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly private var handling: Handling
+  @Writable private var campaigns: RecentCampaigns
+  @Writable private var bootstrapIndex: LogIndex
+  @Writable private var lastLines: LastLines
+  @Writable private var roleHistory: RoleHistory
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    ballots = wiring.ballots
+    handovers = wiring.handovers
+    missingSteps = wiring.missingSteps
+    transitions = wiring.transitions
+    _carried = ReadOnly(wiring.state.carried)
+    _implied = ReadOnly(wiring.state.implied)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _handling = ReadOnly(wiring.state.process.handling)
+    _campaigns = Writable(wiring.state.server.campaigns)
+    _bootstrapIndex = Writable(wiring.state.server.bootstrapIndex)
+    _lastLines = Writable(wiring.state.process.lastLines)
+    _roleHistory = Writable(wiring.state.process.roleHistory)
+  }
+
+  static func missOfCampaign(from term: Term, in shown: Term) -> NearMiss {
     NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
   }
 
@@ -18,48 +50,48 @@ extension Step {
 
   func campaign(from term: Term, to shown: Term) {
     // The campaign may also follow the term of the last message, which can be any term if it is not shown.
-    let followsMessage = process.cause.map { ($0.value.term.value?.next).mayEqual(shown) } ?? false
+    let followsMessage = handling.cause.map { ($0.value.term.value?.next).mayEqual(shown) } ?? false
     let showsEachTerm =
       showsEveryCause && kinds.showsRoles || implied.loggedTerm != nil
     if shown != term.next, !followsMessage, showsEachTerm {
-      let miss = missOfCampaign(from: term, in: shown)
-      reject(
+      let miss = Self.missOfCampaign(from: term, in: shown)
+      missingSteps.reject(
         .becameCandidate(shown), miss.harmless(if: event.shownRole != .leader),
-        lacking: MissingStep(.termChange, term: shown.previous), because: [process.lines.term, causeWitness])
+        lacking: MissingStep(.termChange, term: shown.previous), because: [lastLines.term, handling.receipt])
     }
     let isCandidate = implied.isExact && event.shownRole == .candidate
     if isCandidate { checkIsNoLeader(.becameCandidate(shown)) }
     if implied.isExact {
-      checkIsVoter(of: implied.configuration, .becameCandidate(shown), because: process.lines.role)
+      handovers.checkIsVoter(of: implied.configuration, .becameCandidate(shown), because: lastLines.role)
     }
-    enter(shown, hasNoVote: implied.term != nil, role: isCandidate ? .candidate : nil)
-    if implied.isExact, let k = server.campaign(shown) { server.campaigns[k].isWhole = true }
+    transitions.enter(shown, hasNoVote: implied.term != nil, role: isCandidate ? .candidate : nil)
+    if implied.isExact, let k = campaigns.findOrAdd(shown) { campaigns[k].isWhole = true }
     guard isCandidate else { return }
-    process.lines.role = event.witness(.becameCandidate(shown))
+    lastLines.role = event.witness(.becameCandidate(shown))
     beginElection(shown)
   }
 
   func checkCandidate() {
     if state.currentTerm == .known(.zero), let last = state.lastLogIndex.value {
-      server.bootstrapIndex = max(server.bootstrapIndex, last)
+      bootstrapIndex = max(bootstrapIndex, last)
     }
     if case .messageSent(let message) = event.kind, message.body.type == .requestVoteRequest,
       let request = event.candidateLog, request.end.term.isKnown
     {
-      credit(.candidateRaisesTerm)
+      recorder.credit(.candidateRaisesTerm)
       checkLogIsOlder(request.end, than: request.term)
     }
 
     guard event.shownRole == .candidate, let term = state.currentTerm.value else { return }
     let earlier = event.isStart ? nil : carried.after.assumedRole.flatMap { $0.value.term == term ? $0 : nil }
     guard earlier?.value.role != .candidate else { return }
-    credit(.candidateRaisesTerm)
+    recorder.credit(.candidateRaisesTerm)
     if let earlier, earlier.value.role != .preCandidate {
-      violate(
+      recorder.violate(
         .campaignWithoutNewTerm(event.server, term), earlier.witness(.inTerm(term)), candidacy(in: term))
     }
     if case .known(let vote?) = state.votedFor, vote != event.server, isAfter, !has(.asksItself) {
-      violate(.candidateVotesForOther(event.server, votedFor: vote, term), candidacy(in: term))
+      recorder.violate(.candidateVotesForOther(event.server, votedFor: vote, term), candidacy(in: term))
     }
     checkLogIsOlder(state.logEnd, than: term)
   }
@@ -67,14 +99,38 @@ extension Step {
   private func checkLogIsOlder(_ end: LogEnd, than term: Term) {
     // A bootstrap writes entries of term 1 without an election, and the lines that show it may be missing.
     guard let last = end.term.value, last >= term, last != Term(1) else { return }
-    let isFromBootstrap = server.bootstrapIndex > .zero && end.index.value ?? .zero <= server.bootstrapIndex
+    let isFromBootstrap = bootstrapIndex > .zero && end.index.value ?? .zero <= bootstrapIndex
     guard !isFromBootstrap else { return }
-    violate(.logTermNotBelowCampaign(event.server, term, lastLogTerm: last), candidacy(in: term))
+    recorder.violate(.logTermNotBelowCampaign(event.server, term, lastLogTerm: last), candidacy(in: term))
   }
 
   private func candidacy(in term: Term) -> Witness {
     guard event.message != nil else { return event.witness(.becameCandidate(term)) }
     return event.witness(
       .candidateLog(candidate: event.server, term, event.candidateLog?.end ?? state.logEnd))
+  }
+
+  /// Notes that a campaign begins here, so that the trace shows all of its votes.
+  func beginElection(_ term: Term) {
+    guard event.isRoleChange, isAfter else { return }
+    if state.votedFor != .known(nil), !has(.asksItself), !implied.isExact || !state.votedFor.isKnown {
+      ballots.cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
+    }
+    guard implied.isExact || implied.logged.contains(.voteResponse) else { return }
+    if !implied.isExact, !recording.hasEveryMessage { campaigns.all = [] }
+    roleHistory.election = implied.known(term)
+    if let k = campaigns.findOrAdd(term) { campaigns[k].isWhole = true }
+  }
+
+  func checkIsNoLeader(_ shown: Statement) {
+    guard let role = implied.lastRole,
+      role.isCurrent && kinds.showsRoles || role.logged.contains(.becomeFollower)
+    else { return }
+    recorder.tested()
+    guard role.value == .leader else { return }
+    let miss = NearMiss(
+      of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))
+    missingSteps.reject(
+      shown, miss, lacking: MissingStep(.becomeFollower), because: [lastLines.role, handling.receipt])
   }
 }

@@ -7,20 +7,42 @@ import TraceCore
 /// A missing request could explain any matchIndex, so the proof needs a log: the follower's has no entry of the leader's
 /// term there, or the leader's ends earlier. Some safe followers report the end of their log to a leader that ignores it, so
 /// the acknowledgement is reported only with a commit that needs it.
-extension Step {
+final class FalseMatches: EventReader {
+  let current: CurrentEvent
+  @ReadOnly private var carried: CarriedState
+  @ReadOnly private var answered: [OpenRequest]
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly @Indirect private var following: Following
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly private var openRequests: PendingRequests<RequestArrival>
+  @Writable private var openMatches: OpenMatches
+  @Writable private var claimedMatches: [Term: ClaimedMatches]
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    _carried = ReadOnly(wiring.state.carried)
+    _answered = ReadOnly(wiring.state.answered)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _following = ReadOnly(wiring.state.server.following)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _openRequests = ReadOnly(wiring.state.process.openRequests)
+    _openMatches = Writable(wiring.state.process.openMatches)
+    _claimedMatches = Writable(wiring.state.group.claimedMatches)
+  }
+
   func followMatches() {
     // If no message is missing, the requests alone decide.
-    let isDecidedByRequests = server.hasEveryMessage || showsEveryCause
+    let isDecidedByRequests = recording.hasEveryMessage || showsEveryCause
     guard !isDecidedByRequests, keepsPromises, !has(.acknowledgesLastIndex) else { return }
     if let message = event.message, let term = message.term.value { followMatches(in: message, of: term) }
-    guard !group.matches.isEmpty else { return }
+    guard !claimedMatches.isEmpty else { return }
     noteCopy()
-    if let term = process.termOfOpenClaim { confirmClaims(of: term) }
-    if let term = process.termOfOpenExcess { confirmExcesses(of: term) }
+    if let term = openMatches.termOfClaim { confirmClaims(of: term) }
+    if let term = openMatches.termOfExcess { confirmExcesses(of: term) }
     noteCommitOnMatches()
   }
 
-  private func followMatches(in message: Message, of term: Term) {
+  func followMatches(in message: Message, of term: Term) {
     let isAcknowledgement = message.body.isConsent && message.body.type != .requestVoteResponse
     if event.isReceipt {
       if isAcknowledgement, message.source != event.server { noteReceivedMatch(message, in: term) }
@@ -34,25 +56,25 @@ extension Step {
   private func noteCopy() {
     var last = LogEntry(index: state.lastLogIndex.value ?? .zero, term: state.lastLogTerm)
     if case .entriesAppended(let batch) = event.kind, let entry = batch.entries.last { last = entry }
-    guard let term = last.term.value, let stored = group.matches[term]?[event.server].stored,
+    guard let term = last.term.value, let stored = claimedMatches[term]?[event.server].stored,
       last.index > stored
     else { return }
-    group.matches[term]?[event.server].stored = last.index
+    claimedMatches[term]?[event.server].stored = last.index
   }
 
   private func noteSentMatch(_ response: Message, in term: Term) {
-    let verified = max(group.matches[term]?[event.server].verified ?? .zero, requestedIndex(in: term))
+    let verified = max(claimedMatches[term]?[event.server].verified ?? .zero, requestedIndex(in: term))
     let match = response.body.type == .appendEntriesResponse ? response.body.reachedIndex : nil
     // In a later term, another leader may have replaced the entries since they were acknowledged.
-    let isInTerm = max(server.following.term, state.currentTerm.value ?? carried.after.term ?? term) <= term
+    let isInTerm = max(following.term, state.currentTerm.value ?? carried.after.term ?? term) <= term
     guard let match, match > verified, isInTerm else {
-      return group.matches[term, default: ClaimedMatches()][event.server].verified = max(
+      return claimedMatches[term, default: ClaimedMatches()][event.server].verified = max(
         verified, match ?? .zero)
     }
     let end = endAtResponse
     let holdsEntry = end.map { $0.end.index.value ?? .zero >= match && $0.end.term == .known(term) } ?? false
-    group.matches[term, default: ClaimedMatches()][event.server].verified = holdsEntry ? match : verified
-    let isNew = match > group.matches[term]?[event.server].claims.last?.index ?? .zero
+    claimedMatches[term, default: ClaimedMatches()][event.server].verified = holdsEntry ? match : verified
+    let isNew = match > claimedMatches[term]?[event.server].claims.last?.index ?? .zero
     guard !holdsEntry, isNew else { return }
 
     let lackingEnd = end.flatMap { $0.end.lacksEntry(at: match, of: term) ? $0.line : nil }
@@ -62,26 +84,26 @@ extension Step {
       index: match, verified: verified, request: request?.line.receipt,
       response: event.witness(sentStatement),
       logEnd: lackingEnd, isConfirmed: lackingEnd != nil && isPaired)
-    group.matches[term]?[event.server].claims.append(claim, keeping: ClaimedMatches.listMaximum)
-    if lackingEnd != nil, !claim.isConfirmed { process.termOfOpenClaim = term }
+    claimedMatches[term]?[event.server].claims.append(claim, keeping: ClaimedMatches.listMaximum)
+    if lackingEnd != nil, !claim.isConfirmed { openMatches.termOfClaim = term }
   }
 
   /// The highest index in the requests that the server may have accepted and not acknowledged before.
   private func requestedIndex(in term: Term) -> LogIndex {
-    guard !answered.isEmpty else { return server.following.term == term ? server.following.reach : .zero }
+    guard !answered.isEmpty else { return following.term == term ? following.reach : .zero }
     func highest(in requests: [OpenRequest]) -> LogIndex {
       requests.reduce(.zero) { highest, request in
         guard request.message.body.isReplication, request.term == term else { return highest }
         return max(highest, request.message.body.reachedIndex ?? LogIndex(.max))
       }
     }
-    return max(highest(in: answered), highest(in: process.requests.open))
+    return max(highest(in: answered), highest(in: openRequests.open))
   }
 
   /// The end of the log on the line of a response, or else by the earlier lines if the trace is read as written.
   private var endAtResponse: (end: LogEnd, line: Witness)? {
     if state.lastHeldIndex != nil { return (state.heldEnd, event.logEndWitness) }
-    guard carried.isWhole, let last = carried.log.last, let line = last.proof.last ?? process.lines.start
+    guard carried.isWhole, let last = carried.log.last, let line = last.proof.last ?? lastLines.start
     else { return nil }
     return (LogEnd(index: .known(last.entry.index), term: last.entry.term), line)
   }
@@ -89,32 +111,34 @@ extension Step {
   /// Within the term, a follower keeps each entry that it has from its leader.
   private func confirmClaims(of term: Term) {
     guard let shown = state.currentTerm.value else { return }
-    guard shown == term else { return process.termOfOpenClaim = nil }
-    guard state.lastHeldIndex != nil, var claims = group.matches[term]?[event.server].claims else { return }
+    guard shown == term else { return openMatches.termOfClaim = nil }
+    guard state.lastHeldIndex != nil, var claims = claimedMatches[term]?[event.server].claims else { return }
     for i in claims.indices where claims[i].logEnd != nil {
       if state.heldEnd.lacksEntry(at: claims[i].index, of: term) { claims[i].isConfirmed = true }
     }
-    group.matches[term]?[event.server].claims = claims
-    process.termOfOpenClaim = nil
+    claimedMatches[term]?[event.server].claims = claims
+    openMatches.termOfClaim = nil
   }
 
   private func noteRequest(_ request: Message, in term: Term) {
     guard let peer = request.destination.value else { return }
     let reach = request.body.reachedIndex ?? LogIndex(.max)
-    if let rpc = event.rpc { process.sentRequests.note(.init(peer: peer, rpc: rpc), in: term, reach: reach) }
+    if let rpc = event.rpc {
+      openMatches.sentRequests.note(.init(peer: peer, rpc: rpc), in: term, reach: reach)
+    }
     let own = request.body.append?.entries.entries.first { $0.term == .known(term) }
-    func note(in matches: inout ClaimedMatches) {
+    func update(_ matches: inout ClaimedMatches) {
       matches[peer].sent = max(matches[peer].sent ?? .zero, reach)
       if let own { matches.firstOwnIndex = min(matches.firstOwnIndex, own.index) }
     }
-    note(in: &group.matches[term, default: ClaimedMatches()])
+    update(&claimedMatches[term, default: ClaimedMatches()])
   }
 
   private func noteReceivedMatch(_ response: Message, in term: Term) {
     let reach = event.rpc.flatMap {
-      process.sentRequests.reach(of: .init(peer: response.source, rpc: $0), in: term)
+      openMatches.sentRequests.reach(of: .init(peer: response.source, rpc: $0), in: term)
     }
-    func note(in link: inout ClaimedMatches.Link) -> Bool {
+    func update(_ link: inout ClaimedMatches.Link) -> Bool {
       let sent = link.sent ?? LogIndex(.max)
       let match = response.body.reachedIndex ?? sent
       let isExcess = match > max(sent, link.received)
@@ -123,20 +147,20 @@ extension Step {
       if isExcess { link.excesses.append(.init(index: match), keeping: ClaimedMatches.listMaximum) }
       return isExcess
     }
-    let isExcess = note(in: &group.matches[term, default: ClaimedMatches()][response.source])
-    if isExcess { process.termOfOpenExcess = term }
+    let isExcess = update(&claimedMatches[term, default: ClaimedMatches()][response.source])
+    if isExcess { openMatches.termOfExcess = term }
   }
 
   /// A leader's log only grows, so it lacked at the receipt what it lacks at a later line.
   private func confirmExcesses(of term: Term) {
-    guard let (last, line) = leadersEnd(in: term), var links = group.matches[term]?.links else { return }
+    guard let (last, line) = leadersEnd(in: term), var links = claimedMatches[term]?.links else { return }
     for i in links.indices {
       for k in links[i].excesses.indices where links[i].excesses[k].logEnd == nil {
         if last < links[i].excesses[k].index { links[i].excesses[k].logEnd = line }
       }
     }
-    group.matches[term]?.links = links
-    process.termOfOpenExcess = nil
+    claimedMatches[term]?.links = links
+    openMatches.termOfExcess = nil
   }
 
   /// The last index that the line shows a term's leader to have, before any entry that it appends.
@@ -155,16 +179,16 @@ extension Step {
   /// Where lines are known to be missing, they may hold the acknowledgements that a commit counted.
   private func noteCommitOnMatches() {
     guard dialect.coverage != .partial, let (index, term) = leadersCommit,
-      index > group.matches[term]?.latestCommit?.index ?? .zero, isOwnEntry(index, in: term)
+      index > claimedMatches[term]?.latestCommit?.index ?? .zero, isOwnEntry(index, in: term)
     else { return }
     let line = event.shownCommit == index ? event.witness(ofCommit: index) : event.witness(sentStatement)
     var commit = ClaimedMatches.Commit(index: index, line: line, slot: slot)
-    group.matches[term]?.latestCommit = commit
-    guard let links = group.matches[term]?.links,
+    claimedMatches[term]?.latestCommit = commit
+    guard let links = claimedMatches[term]?.links,
       links.contains(where: { $0.answered < index && index <= $0.received })
     else { return }
     commit.links = links
-    group.matches[term]?.earlyCommits.append(commit, keeping: ClaimedMatches.listMaximum)
+    claimedMatches[term]?.earlyCommits.append(commit, keeping: ClaimedMatches.listMaximum)
   }
 
   /// The commit index that the line shows of a leader, in its state or in a request.
@@ -177,7 +201,7 @@ extension Step {
   }
 
   private func isOwnEntry(_ index: LogIndex, in term: Term) -> Bool {
-    if index >= group.matches[term]?.firstOwnIndex ?? LogIndex(.max) { return true }
+    if index >= claimedMatches[term]?.firstOwnIndex ?? LogIndex(.max) { return true }
     if let entry = event.committedEntry, entry.index == index, let own = entry.term.value {
       return own == term
     }

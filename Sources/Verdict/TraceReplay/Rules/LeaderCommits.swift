@@ -4,84 +4,128 @@ import TraceCore
 /// A leader commits an entry of its own term once a quorum has acknowledged it.
 ///
 /// Raft §5.3, §5.4.2 and Figure 2 (Leaders). `LeaderCommit` judges the acknowledgements that have arrived.
-extension Step {
+final class LeaderCommits: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let acknowledgements: Acknowledgements
+  private let configurations: Configurations
+  private let diskWrites: DiskWrites
+  private let knownCommits: KnownCommits
+  private let olderEntries: OlderEntries
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly @Indirect private var previousState: Cited<Observation>?
+  @ReadOnly private var handling: Handling
+  @ReadOnly @Indirect private var inputs: RecentInputs
+  @ReadOnly @Indirect private var ownLog: ShownLog
+  @Writable private var promises: Promises
+  @Writable private var campaigns: RecentCampaigns
+  @Writable private var commitBounds: CommitBounds
+  @Writable private var group: GroupTerms
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    acknowledgements = wiring.acknowledgements
+    configurations = wiring.configurations
+    diskWrites = wiring.diskWrites
+    knownCommits = wiring.knownCommits
+    olderEntries = wiring.olderEntries
+    _implied = ReadOnly(wiring.state.implied)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _previousState = ReadOnly(wiring.state.process.previousState)
+    _handling = ReadOnly(wiring.state.process.handling)
+    _inputs = ReadOnly(wiring.state.process.inputs)
+    _ownLog = ReadOnly(wiring.state.process.ownLog)
+    _promises = Writable(wiring.state.server.promises)
+    _campaigns = Writable(wiring.state.server.campaigns)
+    _commitBounds = Writable(wiring.state.server.commitBounds)
+    _group = Writable(wiring.state.group.record)
+  }
+
   /// Tests a commit at the step that makes it.
   func checkLeaderCommit(_ commit: LogIndex, in term: Term) {
-    guard let k = server.campaign(term) else { return }
+    guard let k = campaigns.findOrAdd(term) else { return }
     let shown = Statement.commitIs(commit)
     // A leader commits on acknowledgements, so any other last message is not a cause.
     var causes: [Witness?] {
-      let reply = process.cause?.value.body.type == .appendEntriesResponse ? causeWitness : nil
-      return [process.lines.role, commitLine, reply] + acknowledgementLines(k)
+      let reply = handling.cause?.value.body.type == .appendEntriesResponse ? handling.receipt : nil
+      return [lastLines.role, knownCommits.line, reply] + acknowledgementLines(k)
     }
-    let entryTerm = process.log.knownTerm(at: commit)
+    let entryTerm = ownLog.knownTerm(at: commit)
     let showsReplies = dialect.showsMessages || group.showsAcknowledgements
     if showsReplies, LeaderCommit.judge(entryTerm: entryTerm, in: term) == .contradicted {
-      refute(shown, [missOfEntryTerm(entryTerm, term)], because: causes)
+      recorder.refute(shown, [OlderEntries.missOfEntryTerm(entryTerm, term)], because: causes)
     }
-    let earlier = prior.configuration ?? implied.configuration ?? declaredConfiguration
+    let earlier = prior.configuration ?? implied.configuration ?? configurations.declared
     let known = [earlier, state.configuration.value].compactMap(\.self)
-    let needsBounds = known.isEmpty || server.campaigns[k].hasBareReplies
-    if server.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
-    guard server.campaigns[k].counts(commit), keepsConfiguration else { return }
+    let needsBounds = known.isEmpty || campaigns[k].hasBareReplies
+    if recording.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
+    guard campaigns[k].counts(commit), configurations.stillApplies else { return }
 
-    let holders = server.campaigns[k].acknowledgements.filter { $0.index >= commit }
-    let backing = backing(.commit(commit), in: term, by: holders, under: known)
-    guard !known.isEmpty else { return showsReplies ? note(.unknownConfiguration) : () }
+    let holders = campaigns[k].acknowledgements.filter { $0.index >= commit }
+    let backing = configurations.backing(.commit(commit), in: term, by: holders, under: known)
+    guard !known.isEmpty else { return showsReplies ? recorder.note(.unknownConfiguration) : () }
     guard kinds.showsCommits || known.first == known.last else { return }
-    server.campaigns[k].checkedCommit = max(server.campaigns[k].checkedCommit, commit)
-    if server.hasEveryMessage { noteMayHaveCommitted(commit, in: term) }
-    if showsReplies { tested(.commitNeedsQuorum) }
+    campaigns[k].checkedCommit = max(campaigns[k].checkedCommit, commit)
+    if recording.hasEveryMessage { noteMayHaveCommitted(commit, in: term) }
+    if showsReplies { recorder.tested(.commitNeedsQuorum) }
     guard var found = lackOfQuorum(backing, commit, shown, causes, holds: backing.includes) else {
       return rely(on: backing, commit, k, shown)
     }
     if !dialect.showsMessages {
-      found.condition = .isRecorded(.appendEntriesResponse, assumesConfiguration: !showsConfiguration)
+      found.condition = .isRecorded(.appendEntriesResponse, assumesConfiguration: !configurations.isCertain)
     }
     found.isDirect = true
-    found.contradiction?.witnesses = [server.campaigns[k].leads, event.witness(ofCommit: commit)].compactMap(
+    found.contradiction?.witnesses = [campaigns[k].leads, event.witness(ofCommit: commit)].compactMap(
       \.self)
-    if !showsConfiguration { found.contradiction?.excuse = .membershipChanged }
-    record(found)
+    if !configurations.isCertain { found.contradiction?.excuse = .membershipChanged }
+    recorder.record(found)
   }
 
   /// Tests a commit index at a later line, by any configuration that the leader may have used.
   func checkCommitSoFar(_ commit: LogIndex, _ k: Int, _ shown: @autoclosure () -> Statement) {
-    guard commit > server.campaigns[k].checkedCommit, server.campaigns[k].counts(commit) else { return }
+    guard commit > campaigns[k].checkedCommit, campaigns[k].counts(commit) else { return }
     // After a gap, only a state shows that the entry is the leader's own.
-    let followsShownLog = !server.campaigns[k].isWhole && server.campaigns[k].firstCountedIndex != .zero
-    let isOwn = followsShownLog && commit > server.learnedCommit && event.shownRole == .leader
-    let wasChecked = server.campaigns.contains { $0.checkedCommit >= commit }
-    guard isOwn || !mayHaveLearned(commit), !wasChecked else { return }
-    server.campaigns[k].checkedCommit = commit
-    let campaign = server.campaigns[k]
+    let followsShownLog = !campaigns[k].isWhole && campaigns[k].firstCountedIndex != .zero
+    let isOwn = followsShownLog && commit > commitBounds.learned && event.shownRole == .leader
+    let wasChecked = campaigns.all.contains { $0.checkedCommit >= commit }
+    guard isOwn || !knownCommits.mayHaveLearned(commit), !wasChecked else { return }
+    campaigns[k].checkedCommit = commit
+    let campaign = campaigns[k]
     let hadQuorum = commit <= campaign.committable
-    let backing = backing(
+    let backing = configurations.backing(
       .commit(commit), in: campaign.term, by: campaign.holders(of: commit),
       under: hadQuorum ? campaign.committingConfigurations : nil)
-    guard !backing.configurations.isEmpty else { return note(.unknownConfiguration) }
-    tested(.commitNeedsQuorum)
-    noteTestOfEntryTerm()
-    if commit <= membership.soleCommit {
-      let isUnbounded = membership.soleCommit == LogIndex(.max) && !membership.isAlone
-      if isUnbounded, !hadQuorum { note(.unknownChangeIndex) }
+    guard !backing.configurations.isEmpty else { return recorder.note(.unknownConfiguration) }
+    recorder.tested(.commitNeedsQuorum)
+    olderEntries.noteTestOfEntryTerm()
+    if commit <= configurations.ofServer.soleCommit {
+      let isUnbounded =
+        configurations.ofServer.soleCommit == LogIndex(.max) && !configurations.ofServer.isAlone
+      if isUnbounded, !hadQuorum { recorder.note(.unknownChangeIndex) }
       return noteMayHaveCommitted(commit, in: campaign.term)
     }
     if hadQuorum { return rely(on: backing, commit, k, shown()) }
 
-    let causes = [campaign.request, configurationLine] + acknowledgementLines(k)
+    let causes = [campaign.request, configurations.line] + acknowledgementLines(k)
     // Some implementations pass on the commit index in other messages too.
     let isNew =
       campaign.term > .zero ? Finding.Condition.neverCommitted(commit, through: campaign.term.previous) : nil
     if var found = lackOfQuorum(backing, commit, shown(), causes, holds: backing.includes) {
-      found.shortfall = shortfall(of: backing, k)
-      record(found.triggered(by: uncountedReply(for: commit, k)).provided(isNew))
-    } else if isFromEarlierTerm(commit, k) {
+      found.shortfall = configurations.shortfall(of: backing, k)
+      recorder.record(found.triggered(by: uncountedReply(for: commit, k)).provided(isNew))
+    } else if olderEntries.isFromEarlierTerm(commit, k) {
       let entryTerm = campaign.lastOlder.flatMap { $0.index == commit ? $0.term : nil }
-      let found = finding(shown(), missOfEntryTerm(entryTerm, campaign.term), because: causes)
-        .violating(
-          .commitsOldTerm(leader: event.server, campaign.term, commit, entryTerm: Observed(entryTerm)))
-      recordUnlessAlone(found.triggered(by: lastReply?.receipt).provided(isNew), in: campaign.term)
+      let found = recorder.finding(
+        shown(), OlderEntries.missOfEntryTerm(entryTerm, campaign.term), because: causes
+      )
+      .violating(
+        .commitsOldTerm(leader: event.server, campaign.term, commit, entryTerm: Observed(entryTerm)))
+      recorder.recordUnlessAlone(
+        found.triggered(by: inputs.lastReply?.receipt).provided(isNew), in: campaign.term)
     }
   }
 
@@ -93,37 +137,41 @@ extension Step {
     guard let voters = electorate.votersLacking(entryOf: backing.term, holds: holds) else { return nil }
     let clash = Clash.committedWithoutQuorum(
       event.server, commit, backing.term, acknowledgements: voters.count(where: holds), voters: voters.count)
-    return finding(shown, NearMiss(of: .commitNeedsQuorum, voters: voters, agrees: holds), because: causes())
-      .violating(clash)
+    return recorder.finding(
+      shown, NearMiss(of: .commitNeedsQuorum, voters: voters, agrees: holds), because: causes()
+    )
+    .violating(clash)
   }
 
   private func acknowledgementLines(_ k: Int) -> [Witness?] {
-    server.campaigns[k].acknowledgements.map { $0.acknowledgement(to: event.server) }
+    campaigns[k].acknowledgements.map { $0.acknowledgement(to: event.server) }
   }
 
   /// The latest reply, unless it rightly counts toward a commit or a state since then shows that it changed nothing.
   private func uncountedReply(for commit: LogIndex, _ k: Int) -> Witness? {
-    guard let reply = lastReply else { return nil }
-    if isFromEarlierTerm(commit, k) { return reply.receipt }
-    let isPassed = process.shown.map { reply.position < $0.position && $0.value.commitIndex.isKnown } ?? false
-    let isVoter = possibleConfigurations.contains { symbols[$0].hasVoter(reply.value.source) }
-    return isPassed || isVoter && server.campaigns[k].isHeld(commit, by: reply.value.source)
+    guard let reply = inputs.lastReply else { return nil }
+    if olderEntries.isFromEarlierTerm(commit, k) { return reply.receipt }
+    let isPassed = previousState.map { reply.position < $0.position && $0.value.commitIndex.isKnown } ?? false
+    let isVoter = configurations.possible.contains { symbols[$0].hasVoter(reply.value.source) }
+    return isPassed || isVoter && campaigns[k].isHeld(commit, by: reply.value.source)
       ? nil : reply.receipt
   }
 
   /// Takes in a commit that has enough acknowledgements, each of which must be true.
   private func rely(on backing: Backing, _ commit: LogIndex, _ k: Int, _ shown: Statement) {
-    if isComplete, !storesAtOnce, event.kind.name == .committed, dialect.showsMessages || showsConfiguration {
-      watchWrites(for: backing, commit, k)
+    if isComplete, !storesAtOnce, event.kind.name == .committed,
+      dialect.showsMessages || configurations.isCertain
+    {
+      diskWrites.watchWrites(for: backing, commit, k)
     }
-    guard server.hasEveryMessage else { return }
-    checkMatchesAreFounded(for: backing, commit, shown)
-    guard let last = server.campaigns[k].lastLog, commit > last.index else { return }
-    let ofFollowers = QuorumCount(in: backing.configurations + possibleConfigurations, symbols) {
+    guard recording.hasEveryMessage else { return }
+    acknowledgements.checkMatchesAreFounded(for: backing, commit, shown)
+    guard let last = campaigns[k].lastLog, commit > last.index else { return }
+    let ofFollowers = QuorumCount(in: backing.configurations + configurations.possible, symbols) {
       $0 != event.server && backing.includes($0)
     }
     guard ofFollowers != .reached else { return }
-    server.promises.counted = Promises.Entry(
+    promises.counted = Promises.Entry(
       term: backing.term, index: commit, entryTerm: backing.term, witness: event.witness(shown), kind: .stored
     )
   }
@@ -132,35 +180,32 @@ extension Step {
   ///
   /// - Parameter known: the configurations to count by, if not the current ones; empty if they are unknown.
   func countAcknowledgements(_ k: Int, under known: [ConfigurationID]? = nil) {
-    let configurations = known ?? possibleConfigurations
+    let counted = known ?? configurations.possible
     let mayBeOutdated =
-      !membership.isAnnounced && groupMembership.hasChanged || server.mayHaveUnseenConfiguration
-    for supporter in server.campaigns[k].acknowledgements + server.campaigns[k].reportedEnds {
+      !configurations.ofServer.isAnnounced && configurations.ofGroup.hasChanged
+      || recording.mayHaveUnseenConfiguration
+    for supporter in campaigns[k].acknowledgements + campaigns[k].reportedEnds {
       let index = supporter.index
-      guard index > server.campaigns[k].committable, !isFromEarlierTerm(index, k) else { continue }
-      let lacking = InternedVoters(configurations, symbols).votersLacking(entryOf: server.campaigns[k].term) {
-        holds($0, index, k)
+      guard index > campaigns[k].committable, !olderEntries.isFromEarlierTerm(index, k) else { continue }
+      let lacking = InternedVoters(counted, symbols).votersLacking(entryOf: campaigns[k].term) {
+        $0 == event.server || campaigns[k].isHeld(index, by: $0)
       }
       let mayBeQuorum = lacking == nil
       if mayBeQuorum {
-        server.campaigns[k].committable = index
-        server.campaigns[k].committingConfigurations = configurations
+        campaigns[k].committable = index
+        campaigns[k].committingConfigurations = counted
       }
       if mayBeQuorum || mayBeOutdated {
-        noteMayHaveCommitted(index, in: server.campaigns[k].term)
-      } else if !membership.isAnnounced, membership.isInStates {
-        server.ownCommit = max(server.ownCommit, index)
+        noteMayHaveCommitted(index, in: campaigns[k].term)
+      } else if !configurations.ofServer.isAnnounced, configurations.ofServer.isInStates {
+        commitBounds.own = max(commitBounds.own, index)
       }
     }
   }
 
-  func holds(_ voter: ServerID, _ index: LogIndex, _ k: Int) -> Bool {
-    voter == event.server || server.campaigns[k].isHeld(index, by: voter)
-  }
-
   func noteMayHaveCommitted(_ index: LogIndex, in term: Term) {
     group[term].commitLimit = max(group[term].commitLimit, index)
-    server.ownCommit = max(server.ownCommit, index)
+    commitBounds.own = max(commitBounds.own, index)
   }
 }
 

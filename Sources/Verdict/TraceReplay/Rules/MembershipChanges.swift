@@ -1,63 +1,78 @@
 import TraceCore
 
-/// The changes of membership that a process's next state must confirm.
-struct OpenChanges {
-  struct Change {
-    let configuration: ConfigurationID
-    var index: LogIndex?
-    let witness: Witness
-  }
-
-  /// A leader's new configuration.
-  struct Proposal {
-    let term: Term
-    var change: Change
-    let changesVoters: Bool
-    /// The entries that must be committed before it; a finding has a shortfall if no quorum had acknowledged its entry.
-    var preconditions: [(index: LogIndex, finding: Finding)] = []
-    /// The failed requirement if it changes too many voters, and the line of the configuration that it replaces.
-    var leap: [Finding] = []
-    /// Whether the leader is known to have appended it here; a line may also report a change when it is applied.
-    var isConfirmed = false
-  }
-
-  var proposal: Proposal?
-  /// The latest change that it proposed as the sole voter, in a term that no line has shown yet.
-  var soleChange: Change?
-  var removed: RemovedConfiguration?
-  /// Whether the current line belongs to a handler that has changed the log, and may have yet to update the configuration.
-  var isChangingLog = false
-}
-
 /// A leader changes the membership one step at a time, after the previous change and an entry of its term are committed.
 ///
 /// Raft §6 · dissertation §4.1, §4.3. A change that affects only learners changes no quorum.
-extension Step {
+final class MembershipChanges: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let configurations: Configurations
+  private let elections: Elections
+  private let knownCommits: KnownCommits
+  private let leaderCommits: LeaderCommits
+  private let ledTerms: LedTerms
+  private let membershipInUse: MembershipInUse
+  private let transitions: Transitions
+  @ReadOnly private var carried: CarriedState
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly @Indirect private var previousState: Cited<Observation>?
+  @ReadOnly @Indirect private var inputs: RecentInputs
+  @ReadOnly @Indirect private var ownLog: ShownLog
+  @Writable private var recording: ServerRecording
+  @Writable private var campaigns: RecentCampaigns
+  @Writable @Indirect private var openChanges: OpenChanges
+  @Writable private var quorumRecord: QuorumRecord
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    configurations = wiring.configurations
+    elections = wiring.elections
+    knownCommits = wiring.knownCommits
+    leaderCommits = wiring.leaderCommits
+    ledTerms = wiring.ledTerms
+    membershipInUse = wiring.membershipInUse
+    transitions = wiring.transitions
+    _carried = ReadOnly(wiring.state.carried)
+    _implied = ReadOnly(wiring.state.implied)
+    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _previousState = ReadOnly(wiring.state.process.previousState)
+    _inputs = ReadOnly(wiring.state.process.inputs)
+    _ownLog = ReadOnly(wiring.state.process.ownLog)
+    _recording = Writable(wiring.state.server.recording)
+    _campaigns = Writable(wiring.state.server.campaigns)
+    _openChanges = Writable(wiring.state.process.openChanges)
+    _quorumRecord = Writable(wiring.state.quorumRecord)
+  }
+
   /// Passes a line to the record of configurations, and counts the quorums again if the configuration has changed.
   func followMembership() {
-    if !server.hasEveryMessage { checkAgainstOwnChange() }
-    guard showsEachPromise else { return }
+    if !recording.hasEveryMessage { checkAgainstOwnChange() }
+    guard recording.showsEachPromise(dialect) else { return }
     let shown = QuorumRecord.Report(event)
     let isNew =
-      shown.map { $0.kind == .proposal || !possibleConfigurations.contains($0.configuration) } ?? false
-    let led = isNew && !event.isStart ? leadership : nil
-    if let shown, shown.kind == .proposal, showsChangesInLog { checkAtStep(shown) }
+      shown.map { $0.kind == .proposal || !configurations.possible.contains($0.configuration) } ?? false
+    let led = isNew && !event.isStart ? ledTerms.leadership : nil
+    if let shown, shown.kind == .proposal, configurations.showsChangesInLog { checkAtStep(shown) }
     if let shown, let led {
       noteChange(shown, led)
-    } else if let shown, shown.kind == .proposal, server.hasEveryMessage {
+    } else if let shown, shown.kind == .proposal, recording.hasEveryMessage {
       noteChangeOfUnknownTerm(shown)
     }
-    if shown?.kind == .state || shown?.kind == .inUse { server.mayHaveUnseenConfiguration = false }
-    let term = led.map { server.campaigns[$0].term }
-    guard let report = shared.quorums.consider(event, slot: slot, dialect: dialect, ledTerm: term),
-      server.hasEveryMessage, !event.isStart, let k = latestCampaign
+    if shown?.kind == .state || shown?.kind == .inUse { recording.mayHaveUnseenConfiguration = false }
+    let term = led.map { campaigns[$0].term }
+    guard let report = quorumRecord.consider(event, slot: slot, dialect: dialect, ledTerm: term),
+      recording.hasEveryMessage, !event.isStart, let k = ledTerms.latestCampaign
     else { return }
-    countAcknowledgements(k)
+    leaderCommits.countAcknowledgements(k)
     guard report.kind != .proposal else { return }
-    countVotes(k)
+    elections.countVotes(k)
     guard report.skipsSteps else { return }
-    countAcknowledgements(k, under: [])
-    server.campaigns[k].winningConfigurations = server.campaigns[k].winningConfigurations ?? []
+    leaderCommits.countAcknowledgements(k, under: [])
+    campaigns[k].winningConfigurations = campaigns[k].winningConfigurations ?? []
   }
 
   private func missOfLeap(from replaced: [ConfigurationID], to new: ConfigurationID) -> NearMiss? {
@@ -69,7 +84,7 @@ extension Step {
   private func missOfEarlyChange(after index: LogIndex) -> NearMiss {
     NearMiss(
       of: .changeWaitsForCommit, expected: .index(index),
-      found: (currentCommit ?? state.commitIndex.value ?? writtenCommit).map { .index($0) })
+      found: (knownCommits.atEvent ?? state.commitIndex.value ?? knownCommits.written).map { .index($0) })
   }
 
   /// Nil if the change goes through a joint configuration, which needs no commit in the leader's term.
@@ -82,48 +97,52 @@ extension Step {
 
   /// Compares a proposal with its server's state at that step.
   private func checkAtStep(_ report: QuorumRecord.Report) {
-    defer { use(report.configuration) }
+    defer { transitions.use(report.configuration) }
     guard report.index != nil, let term = implied.term, let used = implied.configuration,
       let role = implied.role
     else { return }
-    tested()
+    recorder.tested()
     let old = symbols[used]
     let new = symbols[report.configuration]
-    var misses = [role == .leader ? missOfLeap(from: [used], to: report.configuration) : missOfNonLeader]
-    if role == .leader, let commit = currentCommit {
-      let open = loggedConfigurations.filter { $0.isCertain && $0.entry.index ?? .zero > commit }.map(\.entry)
+    var misses = [
+      role == .leader ? missOfLeap(from: [used], to: report.configuration) : LeaderLog.missOfNonLeader(role)
+    ]
+    if role == .leader, let commit = knownCommits.atEvent {
+      let open = configurations.logged.filter { $0.isCertain && $0.entry.index ?? .zero > commit }.map(
+        \.entry)
       let ofVoters = open.last(where: \.changesVoters)
       if let index = (ofVoters ?? open.last)?.index {
         misses.append(missOfEarlyChange(after: index).harmless(if: ofVoters == nil || old.hasVoters(of: new)))
       }
-      if let committed = process.log.position(at: commit)?.term,
+      if let committed = ownLog.position(at: commit)?.term,
         !RaftCondition.isOfCurrentTerm(entryTerm: committed, currentTerm: term)
       {
         misses.append(missOfOwnCommit(from: [old], to: new, in: term, found: committed))
       }
     }
-    refute(
+    recorder.refute(
       .configurationIs(report.configuration), misses.compactMap(\.self),
-      because: [process.lines.role, commitLine])
+      because: [lastLines.role, knownCommits.line])
   }
 
   /// Compares a proposal with the leader's previous one, in a trace whose lines need not show the whole state.
   private func checkAgainstOwnChange() {
     guard event.kind.name == .configurationProposed,
-      dialect.isReadAsWritten || showsOnlyChanges && showsChangesInLog,
+      dialect.isReadAsWritten || knownCommits.showsOnlyChanges && configurations.showsChangesInLog,
       let report = QuorumRecord.Report(event)
     else { return }
-    guard let k = carried.ledTerm(at: event).flatMap({ server.campaign($0) }) else { return }
-    let old = server.campaigns[k].lastChange?.configuration ?? implied.lastConfiguration?.value
-    server.campaigns[k].lastChange = change(report)
+    guard let k = carried.ledTerm(at: event).flatMap({ campaigns.findOrAdd($0) }) else { return }
+    let old = campaigns[k].lastChange?.configuration ?? implied.lastConfiguration?.value
+    campaigns[k].lastChange = change(report)
     guard let old, !symbols[old].hasVoters(of: symbols[report.configuration]) else { return }
-    let previous = server.campaigns[k].lastChangeOfVoters
-    server.campaigns[k].lastChangeOfVoters = change(report)
-    guard isAfter, let index = previous?.index, (state.commitIndex.value ?? writtenCommit).isKnownBelow(index)
+    let previous = campaigns[k].lastChangeOfVoters
+    campaigns[k].lastChangeOfVoters = change(report)
+    guard isAfter, let index = previous?.index,
+      (state.commitIndex.value ?? knownCommits.written).isKnownBelow(index)
     else { return }
-    let found = finding(
+    let found = recorder.finding(
       .configurationIs(report.configuration), missOfEarlyChange(after: index), because: [previous?.witness])
-    state.commitIndex.isKnown ? record(found) : recordAsWritten(found)
+    state.commitIndex.isKnown ? recorder.record(found) : recorder.recordAsWritten(found)
   }
 
   private func change(_ report: QuorumRecord.Report) -> OpenChanges.Change {
@@ -133,63 +152,66 @@ extension Step {
   }
 
   private func noteChangeOfUnknownTerm(_ report: QuorumRecord.Report) {
-    for k in server.campaigns.indices { server.campaigns[k].lastChange = nil }
-    process.changes.proposal = nil
+    for k in campaigns.all.indices { campaigns[k].lastChange = nil }
+    openChanges.proposal = nil
     let new = symbols[report.configuration]
-    let previous = process.changes.soleChange.take()
-    if membership.isAlone {
+    let previous = openChanges.soleChange.take()
+    if configurations.ofServer.isAlone {
       // A sole voter commits at once, so only the change after its next voter can be too early.
       if !Quorum.isReached(in: new, by: { $0 == event.server }) {
-        process.changes.soleChange = change(report)
+        openChanges.soleChange = change(report)
       }
-    } else if let previous, let index = previous.index, process.inputs.last == nil {
+    } else if let previous, let index = previous.index, inputs.last == nil {
       // No message has reached this process, so it cannot have committed that change.
       guard !symbols[previous.configuration].hasVoters(of: new) else {
-        return process.changes.soleChange = previous
+        return openChanges.soleChange = previous
       }
-      record(
-        finding(
+      recorder.record(
+        recorder.finding(
           .configurationIs(report.configuration), missOfEarlyChange(after: index), because: [previous.witness]
         ))
     } else {
-      note(.unknownChangeTerm)
+      recorder.note(.unknownChangeTerm)
     }
   }
 
   private func noteChange(_ report: QuorumRecord.Report, _ k: Int) {
-    guard server.hasEveryMessage else {
-      if report.kind == .proposal { server.campaigns[k].lastChange = change(report) }
+    guard recording.hasEveryMessage else {
+      if report.kind == .proposal { campaigns[k].lastChange = change(report) }
       return
     }
-    if let change = process.changes.soleChange.take(), server.campaigns[k].request == nil {
-      server.campaigns[k].lastChange = change
-      server.campaigns[k].lastChangeOfVoters = change
+    if let change = openChanges.soleChange.take(), campaigns[k].request == nil {
+      campaigns[k].lastChange = change
+      campaigns[k].lastChangeOfVoters = change
     }
-    let open = process.changes.proposal
-    let isKnown = open?.change.configuration == report.configuration && open?.term == server.campaigns[k].term
+    let open = openChanges.proposal
+    let isKnown = open?.change.configuration == report.configuration && open?.term == campaigns[k].term
     if report.kind == .proposal {
-      if !isKnown { process.changes.proposal = proposal(report, k) }
-      process.changes.proposal?.change.index = report.index
+      if !isKnown { openChanges.proposal = proposal(report, k) }
+      openChanges.proposal?.change.index = report.index
       confirmProposal(k)
     } else if !isKnown {
-      process.changes.proposal = dialect.configurationUse == .onAppend ? proposal(report, k) : nil
-      server.campaigns[k].lastChange = nil
+      openChanges.proposal = dialect.configurationUse == .onAppend ? proposal(report, k) : nil
+      campaigns[k].lastChange = nil
     }
   }
 
   /// The configurations that a leader's change may replace; empty if they are unknown.
   private func replacedConfigurations(_ campaign: Campaign) -> [ConfigurationID] {
     if let own = campaign.lastChange { return [own.configuration] }
-    let isReported = membership.isAnnounced || membership.confirmedTerm == campaign.term
-    let isDerived = campaign.lastLog.map { $0.term == .zero || hasReadEarlierChanges } ?? false
-    let isKnown = (isReported || isDerived) && campaign.isWhole && !server.mayHaveUnseenConfiguration
-    return isKnown ? possibleConfigurations : []
+    let isReported =
+      configurations.ofServer.isAnnounced || configurations.ofServer.confirmedTerm == campaign.term
+    let isDerived = campaign.lastLog.map { $0.term == .zero || configurations.hasReadEarlierChanges } ?? false
+    let isKnown = (isReported || isDerived) && campaign.isWhole && !recording.mayHaveUnseenConfiguration
+    return isKnown ? configurations.possible : []
   }
 
   private func proposal(_ report: QuorumRecord.Report, _ k: Int) -> OpenChanges.Proposal {
-    let campaign = server.campaigns[k]
+    let campaign = campaigns[k]
     let replaced = replacedConfigurations(campaign)
-    if replaced.isEmpty, report.kind == .proposal, !server.showsEachState { note(.unknownConfiguration) }
+    if replaced.isEmpty, report.kind == .proposal, !recording.showsEachState {
+      recorder.note(.unknownConfiguration)
+    }
     let old = replaced.map { symbols[$0] }
     let new = symbols[report.configuration]
     let shown = Statement.configurationIs(report.configuration)
@@ -205,9 +227,10 @@ extension Step {
       let stated = holders.filter(campaign.acknowledgements.contains).map {
         $0.acknowledgement(to: event.server)
       }
-      var found = finding(shown, miss, because: [cause] + stated).provided(condition)
-      if index > max(campaign.committable, membership.soleCommit), campaign.counts(index) {
-        found.shortfall = shortfall(of: backing(.commit(index), in: campaign.term, by: holders), k)
+      var found = recorder.finding(shown, miss, because: [cause] + stated).provided(condition)
+      if index > max(campaign.committable, configurations.ofServer.soleCommit), campaign.counts(index) {
+        found.shortfall = configurations.shortfall(
+          of: configurations.backing(.commit(index), in: campaign.term, by: holders), k)
         found.shortfall?.awaitsReports = false
       }
       proposal.preconditions.append((index, found))
@@ -216,7 +239,7 @@ extension Step {
       require(index, missOfEarlyChange(after: index), because: previous.witness)
     }
     if let miss = missOfLeap(from: replaced, to: report.configuration) {
-      proposal.leap = [finding(shown, miss, because: [membership.line])]
+      proposal.leap = [recorder.finding(shown, miss, because: [configurations.ofServer.line])]
     }
     guard dialect.configurationUse == .onAppend, let last = campaign.lastLog else { return proposal }
     if let miss = missOfOwnCommit(from: old, to: new, in: campaign.term) {
@@ -224,13 +247,13 @@ extension Step {
     }
     // The joint configuration with which a leader was elected must be committed too.
     if campaign.lastChangeOfVoters == nil,
-      let joint = groupMembership.entries.last(where: { $0.isCertain(inLogEndingWith: last) }),
+      let joint = configurations.ofGroup.entries.last(where: { $0.isCertain(inLogEndingWith: last) }),
       replaced == [joint.configuration], old[0].isJoint, let index = joint.index,
-      index > max(server.learnedCommit, ownCommit),
-      !server.followsGap
+      index > max(commitBounds.learned, knownCommits.asLeader),
+      !recording.followsGap
     {
       require(
-        index, missOfEarlyChange(after: index), because: configurationLine,
+        index, missOfEarlyChange(after: index), because: configurations.line,
         provided: .neverCommitted(index, through: campaign.term.previous))
     }
     return proposal
@@ -238,50 +261,50 @@ extension Step {
 
   /// Takes in that the leader has appended its new configuration.
   private func confirmProposal(_ k: Int) {
-    guard let proposal = process.changes.proposal, !proposal.isConfirmed else { return }
-    process.changes.proposal?.isConfirmed = true
-    server.campaigns[k].lastChange = proposal.change
+    guard let proposal = openChanges.proposal, !proposal.isConfirmed else { return }
+    openChanges.proposal?.isConfirmed = true
+    campaigns[k].lastChange = proposal.change
     guard proposal.changesVoters else { return }
-    server.campaigns[k].lastChangeOfVoters = proposal.change
-    tested()
+    campaigns[k].lastChangeOfVoters = proposal.change
+    recorder.tested()
     if proposal.change.index == nil { noteUnknownIndex(of: proposal) }
-    for leap in proposal.leap { record(leap) }
+    for leap in proposal.leap { recorder.record(leap) }
     guard let unmet = proposal.preconditions.first(where: { $0.finding.shortfall != nil }) else { return }
-    process.changes.proposal?.preconditions = []
-    record(unmet.finding)
+    openChanges.proposal?.preconditions = []
+    recorder.record(unmet.finding)
   }
 
   private func noteUnknownIndex(of proposal: OpenChanges.Proposal) {
-    shared.findings.result.unusedEvidence.note(
+    recorder.findings.result.unusedEvidence.note(
       .unknownChangeIndex, server: event.server, at: proposal.change.witness.position)
   }
 
   /// Compares a leader's latest change with the state that follows it.
   func checkShownMembership(_ term: Term) {
-    if !groupMembership.entries.isEmpty { checkRemovedConfiguration(term) }
-    guard let proposal = process.changes.proposal else { return }
-    defer { process.changes.proposal = nil }
+    if !configurations.ofGroup.entries.isEmpty { membershipInUse.checkRemovedConfiguration(term) }
+    guard let proposal = openChanges.proposal else { return }
+    defer { openChanges.proposal = nil }
     guard proposal.term == term, state.role == .known(.leader), let commit = state.commitIndex.value,
-      let k = server.knownCampaign(term)
+      let k = campaigns.find(term)
     else { return }
     if !proposal.isConfirmed {
-      guard wasShownLeading(term) else { return }
-      let keepsCommit = process.shown?.value.commitIndex == state.commitIndex
-      let isOnlyNewEntry = keepsCommit && process.shown?.value.lastHeldIndex?.next == state.lastHeldIndex
+      guard ledTerms.wasShownLeading(term) else { return }
+      let keepsCommit = previousState?.value.commitIndex == state.commitIndex
+      let isOnlyNewEntry = keepsCommit && previousState?.value.lastHeldIndex?.next == state.lastHeldIndex
       guard let index = proposal.change.index ?? (isOnlyNewEntry ? state.lastHeldIndex : nil) else {
         return proposal.changesVoters ? noteUnknownIndex(of: proposal) : ()
       }
-      guard index > commit, index > server.campaigns[k].lastLog?.index ?? .zero else { return }
-      process.changes.proposal?.change.index = index
+      guard index > commit, index > campaigns[k].lastLog?.index ?? .zero else { return }
+      openChanges.proposal?.change.index = index
       // A commit in between may have completed a change that no line shows.
-      if !keepsCommit { process.changes.proposal?.leap = [] }
+      if !keepsCommit { openChanges.proposal?.leap = [] }
       confirmProposal(k)
     }
-    guard var unmet = process.changes.proposal?.preconditions.first(where: { $0.index > commit })?.finding
+    guard var unmet = openChanges.proposal?.preconditions.first(where: { $0.index > commit })?.finding
     else { return }
     if event.position != unmet.refutation.position {
       unmet.refutation.causes.append(event.witness(.commitIs(commit)))
     }
-    record(unmet)
+    recorder.record(unmet)
   }
 }

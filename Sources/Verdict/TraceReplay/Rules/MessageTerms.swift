@@ -3,7 +3,35 @@ import TraceCore
 /// Messages carry their sender's term, and a request of an earlier term is rejected.
 ///
 /// Raft §5.1 and Figure 2.
-extension Step {
+final class MessageTerms: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let peers: Peers
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var answered: [OpenRequest]
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly private var campaigns: RecentCampaigns
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly private var handling: Handling
+  @ReadOnly private var roleHistory: RoleHistory
+  @Writable private var enteredTerm: EnteredTerm?
+  @Writable private var sentMessages: SentMessages
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    peers = wiring.peers
+    _implied = ReadOnly(wiring.state.implied)
+    _answered = ReadOnly(wiring.state.answered)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _campaigns = ReadOnly(wiring.state.server.campaigns)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _handling = ReadOnly(wiring.state.process.handling)
+    _roleHistory = ReadOnly(wiring.state.process.roleHistory)
+    _enteredTerm = Writable(wiring.state.process.enteredTerm)
+    _sentMessages = Writable(wiring.state.sentMessages)
+  }
+
   /// - Returns: whether the message can be compared with its sender's state.
   func checkTermOfMessage(_ message: Message) -> Bool {
     guard let own = implied.term, !isLeftOver(message, own) else { return false }
@@ -11,22 +39,22 @@ extension Step {
     let isAcknowledgement = message.body.isPositive == true && message.body.reachedIndex != nil
     let isVoteRequest = message.body.type == .requestVoteRequest
     guard isGrant || isAcknowledgement || isVoteRequest || message.body.comesFromLeader else { return false }
-    tested()
+    recorder.tested()
     guard let term = message.term.value, term != own else { return true }
     // A response may wait for a write while the term rises.
     let answersStaleRequest =
-      answered.count == 1 && process.lines.term.map { $0.position < answered[0].line.position } == true
+      answered.count == 1 && lastLines.term.map { $0.position < answered[0].line.position } == true
     if term < own, isAcknowledgement || isGrant && !answersStaleRequest { return false }
-    let miss = missOfTerm(term, own).harmless(if: isVoteRequest && term < own)
+    let miss = Self.missOfTerm(term, own).harmless(if: isVoteRequest && term < own)
     if isGrant {
-      refute(sentStatement, miss, because: causeWitness, process.lines.role)
+      recorder.refute(sentStatement, miss, because: handling.receipt, lastLines.role)
     } else {
-      refuteSent(miss)
+      recorder.refuteSent(miss)
     }
     return false
   }
 
-  func missOfTerm(_ term: Term, _ own: Term) -> NearMiss {
+  static func missOfTerm(_ term: Term, _ own: Term) -> NearMiss {
     NearMiss(of: .messageOfCurrentTerm, expected: .term(own), found: .term(term))
   }
 
@@ -35,30 +63,16 @@ extension Step {
     guard message.body.comesFromLeader, let term = message.term.value else { return false }
     let hasEnded = term < own || term == own && implied.role.isKnownToDiffer(from: .leader)
     guard hasEnded else { return false }
-    let hasLed = server.knownCampaign(term).map { server.campaigns[$0].leads != nil } ?? false
-    return hasLed || term < process.firstShownTerm || term <= server.forgottenTerm ?? .zero
-  }
-
-  /// The highest term that the server's messages prove it to have reached.
-  var enteredTerm: EnteredTerm? {
-    guard server.hasEveryMessage, server.restart != nil, let delivered = deliveredTerm,
-      delivered.value > process.entered?.term ?? .zero
-    else { return process.entered }
-    return EnteredTerm(term: delivered.value, witness: delivered.witness, isFromEarlierProcess: true)
-  }
-
-  /// The latest term in which an earlier line shows a vote or an acknowledgement of the server arriving.
-  var deliveredTerm: (value: Term, witness: Witness)? {
-    guard dialect.isOrdered, let delivery = group.deliveredTerms[event.server] else { return nil }
-    return delivery.input == input ? (delivery.term, delivery.witness) : nil
+    let hasLed = campaigns.find(term).map { campaigns[$0].leads != nil } ?? false
+    return hasLed || term < roleHistory.firstShownTerm || term <= campaigns.forgottenTerm ?? .zero
   }
 
   /// Takes in the term of a message that the server sends; a line that carries it replaces one that only consents to it.
   func noteEntered(_ term: Term) {
-    let known = process.entered?.term ?? .zero
-    guard term > known || term == known && process.entered?.isShown == false else { return }
+    let known = enteredTerm?.term ?? .zero
+    guard term > known || term == known && enteredTerm?.isShown == false else { return }
     let isShown = writtenMessage?.term == .known(term)
-    process.entered = EnteredTerm(term: term, witness: event.witness(sentStatement), isShown: isShown)
+    enteredTerm = EnteredTerm(term: term, witness: event.witness(sentStatement), isShown: isShown)
   }
 
   /// A server consents only to a request whose term is not below its own.
@@ -72,12 +86,13 @@ extension Step {
       // etcd answers a deposed leader with an acknowledgement of nothing.
       guard isMeant, response.body.reachedIndex != .zero else { return }
     }
-    tested()
+    recorder.tested()
     guard answered.allSatisfy({ $0.term < $0.entered?.term ?? .zero }) else { return }
-    let restart = entered.isFromEarlierProcess ? server.restart : nil
+    let restart = entered.isFromEarlierProcess ? recording.restart : nil
     let miss = NearMiss(
       of: .staleRequestIsRejected, expected: .term(entered.term), found: .term(request.term))
-    record(finding(sentStatement, miss, because: [entered.witness, restart, request.line.receipt]))
+    recorder.record(
+      recorder.finding(sentStatement, miss, because: [entered.witness, restart, request.line.receipt]))
   }
 
   /// A received message was sent, if the trace covers its sender in that term.
@@ -85,13 +100,13 @@ extension Step {
     let isUntraced =
       has(.untracedVoteAnswers)
       && [.requestVoteResponse, .preVoteResponse, .timeoutNow].contains(message.body.type)
-    guard dialect.showsMessages, !isUntraced, let sender = slot(of: message.source),
-      let since = withServer(sender, { $0.seenSince }), message.term.value.isKnownAbove(since),
-      let wasSent = shared.sent.contains(message)
+    guard dialect.showsMessages, !isUntraced, let sender = peers.slot(of: message.source),
+      let since = peers.withRecording(of: sender, { $0.seenSince }), message.term.value.isKnownAbove(since),
+      let wasSent = sentMessages.contains(message)
     else { return }
-    tested()
+    recorder.tested()
     if !wasSent {
-      refute(.received(message), NearMiss(of: .messageWasSent, expected: .server(message.source)))
+      recorder.refute(.received(message), NearMiss(of: .messageWasSent, expected: .server(message.source)))
     }
   }
 }

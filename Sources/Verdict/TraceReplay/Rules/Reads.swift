@@ -1,45 +1,54 @@
 import TraceCore
 
-/// A read that a leader has accepted and not answered yet.
-struct OpenRead {
-  let call: Cited<ClientOperation>
-  let term: Term
-  /// The leader's commit index at the call.
-  let commitIndex: LogIndex?
-  /// Those that the leader may have been using at the call and at each reply.
-  var configurations: [ConfigurationID]
-  /// The servers that were sent a message since the call; nil if any may have been.
-  var asked: Set<ServerID>?
-  var supporters: [Supporter] = []
-
-  func isRequest(of other: ClientOperation) -> Bool {
-    call.value.client == other.client && call.value.request == other.request
-  }
-}
-
 /// Reads that a leader serves without a log entry.
 ///
 /// Dissertation §6.4. Only a call that states its `readMethod` is tested, because other reads may be stale on purpose.
-extension Step {
+final class Reads: EventReader {
   /// Older reads have probably been abandoned.
   private static let openReadMaximum = 1024
+
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let configurations: Configurations
+  private let knownCommits: KnownCommits
+  private let ledTerms: LedTerms
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly private var campaigns: RecentCampaigns
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly @Indirect private var ownLog: ShownLog
+  @Writable private var openReads: [OpenRead]
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    configurations = wiring.configurations
+    knownCommits = wiring.knownCommits
+    ledTerms = wiring.ledTerms
+    _implied = ReadOnly(wiring.state.implied)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _campaigns = ReadOnly(wiring.state.server.campaigns)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _ownLog = ReadOnly(wiring.state.process.ownLog)
+    _openReads = Writable(wiring.state.process.openReads)
+  }
 
   func followReads() {
     if case .clientCalled(let operation) = event.kind, operation.readMethod.isKnown {
       return beginRead(operation)
     }
-    guard !process.reads.isEmpty else { return }
+    guard !openReads.isEmpty else { return }
     switch event.kind {
     case .clientReturned(let operation):
-      guard let i = process.reads.firstIndex(where: { $0.isRequest(of: operation) }) else { return }
-      let read = process.reads.remove(at: i)
+      guard let i = openReads.firstIndex(where: { $0.isRequest(of: operation) }) else { return }
+      let read = openReads.remove(at: i)
       if operation.outcome == .known(.succeeded) { check(read, answer: operation) }
     case .messageSent(let message):
-      for i in process.reads.indices {
+      for i in openReads.indices {
         if let peer = message.destination.value {
-          process.reads[i].asked?.insert(peer)
+          openReads[i].asked?.insert(peer)
         } else {
-          process.reads[i].asked = nil
+          openReads[i].asked = nil
         }
       }
     case .messageReceived(let message): noteConfirmation(message)
@@ -49,48 +58,49 @@ extension Step {
 
   /// Whether the trace shows each confirmation at its step, and the configuration by which it counts.
   private var showsConfirmations: Bool {
-    showsEveryCause && showsConfiguration && implied.configuration != nil
+    showsEveryCause && configurations.isCertain && implied.configuration != nil
   }
 
   private var readConfigurations: [ConfigurationID] {
-    (showsConfirmations ? implied.configuration.map { [$0] } : nil) ?? possibleConfigurations
+    (showsConfirmations ? implied.configuration.map { [$0] } : nil) ?? configurations.possible
   }
 
   private func beginRead(_ operation: ClientOperation) {
     // A repeated call may be answered by the round of the first one.
-    guard let k = leadership, server.campaigns[k].leads != nil,
-      !process.reads.contains(where: { $0.isRequest(of: operation) })
+    guard let k = ledTerms.leadership, campaigns[k].leads != nil,
+      !openReads.contains(where: { $0.isRequest(of: operation) })
     else { return }
     let read = OpenRead(
-      call: Cited(operation, by: event), term: server.campaigns[k].term, commitIndex: currentCommit,
+      call: Cited(operation, by: event), term: campaigns[k].term, commitIndex: knownCommits.atEvent,
       configurations: readConfigurations, asked: showsEveryCause ? [] : nil)
-    if process.reads.count == Self.openReadMaximum { process.reads.removeFirst() }
-    process.reads.append(read)
+    if openReads.count == Self.openReadMaximum { openReads.removeFirst() }
+    openReads.append(read)
     guard implied.role == .leader, let index = operation.index.value else { return }
-    tested()
-    refute(.clientCalled(operation), missOfReadIndex(index, read), because: process.lines.role, commitLine)
+    recorder.tested()
+    recorder.refute(
+      .clientCalled(operation), missOfReadIndex(index, read), because: lastLines.role, knownCommits.line)
   }
 
   private func noteConfirmation(_ message: Message) {
     // A server that hears from a later leader may pass its reads on.
-    if message.body.isReplication { process.reads.removeAll { $0.term < message.term.value ?? .zero } }
+    if message.body.isReplication { openReads.removeAll { $0.term < message.term.value ?? .zero } }
     guard [.appendEntriesResponse, .installSnapshotResponse, .readIndexResponse].contains(message.body.type)
     else { return }
     let peer = message.source
-    let request = server.knownCampaign(message.term.value).flatMap { self.request(to: peer, $0)?.line }
-    let current = readConfigurations
-    for i in process.reads.indices {
-      let read = process.reads[i]
-      if read.configurations != current {
-        process.reads[i].configurations = (read.configurations + current).uniqued
+    let requestLine = campaigns.find(message.term.value).flatMap { ledTerms.request(to: peer, $0)?.line }
+    let used = readConfigurations
+    for i in openReads.indices {
+      let read = openReads[i]
+      if read.configurations != used {
+        openReads[i].configurations = (read.configurations + used).uniqued
       }
       // The answer to an earlier request does not show that the server still led when the read arrived.
       let isOutdated =
-        message.body.type != .readIndexResponse && request.map { $0 < read.call.position } == true
+        message.body.type != .readIndexResponse && requestLine.map { $0 < read.call.position } == true
       let isUnasked =
         read.asked.map { !$0.contains(peer) || !message.term.agrees(with: .known(read.term)) } ?? false
       if !isOutdated, !isUnasked, read.supporters[peer] == nil {
-        process.reads[i].supporters.update(peer, at: event)
+        openReads[i].supporters.update(peer, at: event)
       }
     }
   }
@@ -102,36 +112,37 @@ extension Step {
       checkConfirmed(read, .clientAnswered(answer), call, isAtStep: isLeading && showsConfirmations)
     }
     guard isLeading, let index = read.call.value.index.value ?? answer.index.value else { return }
-    tested()
+    recorder.tested()
     if !read.call.value.index.isKnown {
-      refute(.clientAnswered(answer), missOfReadIndex(index, read), because: process.lines.role, call)
+      recorder.refute(.clientAnswered(answer), missOfReadIndex(index, read), because: lastLines.role, call)
     }
     guard let applied = state.lastApplied.value, applied < index else { return }
     let miss = NearMiss(of: .readWaitsForApply, expected: .index(index), found: .index(applied))
-    refute(.clientAnswered(answer), miss, because: process.lines.role, call)
+    recorder.refute(.clientAnswered(answer), miss, because: lastLines.role, call)
   }
 
   private func checkConfirmed(_ read: OpenRead, _ shown: Statement, _ call: Witness, isAtStep: Bool) {
-    guard isAtStep || server.hasEveryMessage && !membership.isAlone, let k = server.knownCampaign(read.term),
-      server.latestLeadership(since: k) == k
+    guard isAtStep || recording.hasEveryMessage && !configurations.ofServer.isAlone,
+      let k = campaigns.find(read.term),
+      campaigns.latestLeadership(since: k) == k
     else { return }
-    let backing = backing(
+    let backing = configurations.backing(
       .read, in: read.term, by: read.supporters, under: (read.configurations + readConfigurations).uniqued)
-    guard !backing.configurations.isEmpty else { return note(.unknownConfiguration) }
-    tested()
-    guard case .missed(let voters) = count(backing) else { return }
+    guard !backing.configurations.isEmpty else { return recorder.note(.unknownConfiguration) }
+    recorder.tested()
+    guard case .missed(let voters) = configurations.quorumCount(of: backing) else { return }
     let miss = NearMiss(of: .readNeedsQuorum, voters: voters, agrees: backing.includes)
-    if isAtStep { return refute(shown, miss, because: process.lines.role, call) }
-    var found = finding(shown, miss, because: [configurationLine, call])
-    found.shortfall = shortfall(of: backing, k)
-    record(found)
+    if isAtStep { return recorder.refute(shown, miss, because: lastLines.role, call) }
+    var found = recorder.finding(shown, miss, because: [configurations.line, call])
+    found.shortfall = configurations.shortfall(of: backing, k)
+    recorder.record(found)
   }
 
   private func missOfReadIndex(_ index: LogIndex, _ read: OpenRead) -> NearMiss? {
     if let commit = read.commitIndex, index < commit {
       return NearMiss(of: .readIndexCoversCommit, expected: .index(commit), found: .index(index))
     }
-    guard let entry = process.log.position(at: index),
+    guard let entry = ownLog.position(at: index),
       !RaftCondition.isOfCurrentTerm(entryTerm: entry.term, currentTerm: read.term)
     else { return nil }
     return NearMiss(

@@ -3,30 +3,68 @@ import TraceCore
 /// Roles: only a candidate becomes leader, and only a leader acts as one.
 ///
 /// Raft §5.2, Figure 2 (Candidates) and Figure 4 · dissertation §9.6.
-extension Step {
+final class Roles: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let candidacies: Candidacies
+  private let elections: Elections
+  private let knownCommits: KnownCommits
+  private let missingSteps: MissingSteps
+  private let terms: Terms
+  private let transitions: Transitions
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly @Indirect private var following: Following
+  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var inputs: RecentInputs
+  @Writable private var implied: TrackedState
+  @Writable private var campaigns: RecentCampaigns
+  @Writable private var lastLines: LastLines
+  @Writable private var handling: Handling
+  @Writable private var roleHistory: RoleHistory
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    candidacies = wiring.candidacies
+    elections = wiring.elections
+    knownCommits = wiring.knownCommits
+    missingSteps = wiring.missingSteps
+    terms = wiring.terms
+    transitions = wiring.transitions
+    _recording = ReadOnly(wiring.state.server.recording)
+    _following = ReadOnly(wiring.state.server.following)
+    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
+    _inputs = ReadOnly(wiring.state.process.inputs)
+    _implied = Writable(wiring.state.implied)
+    _campaigns = Writable(wiring.state.server.campaigns)
+    _lastLines = Writable(wiring.state.process.lastLines)
+    _handling = Writable(wiring.state.process.handling)
+    _roleHistory = Writable(wiring.state.process.roleHistory)
+  }
+
   /// Takes in the role that a line shows as its server's state.
   func settleRole() {
     guard let shown = event.shownRole else {
       // Within a term a candidate may win or yield and a leader may step down, but no server begins a campaign.
       guard !isContinued, !kinds.showsRoles, implied.role?.isPassive == false else { return }
-      leaveLeadership(mayContinue: true)
+      transitions.leaveLeadership(mayContinue: true)
       return implied.assume(nil)
     }
     if implied.isExact, shown != implied.role { return change(to: shown, in: implied.term) }
     guard shown != implied.lastRole?.value else {
       implied.assume(shown)
       guard implied.isExact, shown == .candidate, let term = implied.term else { return }
-      if isContinued { beginElection(term) }
+      if isContinued { candidacies.beginElection(term) }
       return checkYields(in: term)
     }
     let statement = Statement.roleIs(shown, state.currentTerm)
     if shown == .leader {
       checkIsLeader(statement, in: state.currentTerm.value)
-      process.hasNeverLed = false
+      roleHistory.hasNeverLed = false
     }
     // Another thread may log the state late, unless role changes are logged before their effects.
     implied.assume(implied.logged.contains(.termChange) ? shown : nil)
-    process.lines.role = event.witness(statement)
+    lastLines.role = event.witness(statement)
   }
 
   /// Takes in the line of a change of role.
@@ -35,17 +73,20 @@ extension Step {
       guard !isAfter, role != implied.role else { return }
       if role != .candidate { return change(to: role, in: implied.term) }
       // A campaign changes the term too, so a new candidate is checked at the next line that shows its term.
-      leaveLeadership()
+      transitions.leaveLeadership()
       return implied.assume(nil)
     }
     // The application may announce the library's change again, from another thread and after the next change.
-    let isEcho = event.alwaysLogs.isEmpty && event.termAfter == nil && process.declaredRoles.contains(role)
-    if !event.alwaysLogs.isEmpty, !process.declaredRoles.contains(role) { process.declaredRoles.append(role) }
+    let isEcho =
+      event.alwaysLogs.isEmpty && event.termAfter == nil && roleHistory.declaredRoles.contains(role)
+    if !event.alwaysLogs.isEmpty, !roleHistory.declaredRoles.contains(role) {
+      roleHistory.declaredRoles.append(role)
+    }
     if !isEcho {
       change(to: role, in: event.termAfter)
     } else if implied.lastRole?.value != role {
       implied.assume(nil)
-      process.election = nil
+      roleHistory.election = nil
     }
     // The step may have changed the term without showing it.
     if event.termAfter == nil { implied.allowForUnloggedTerm() }
@@ -53,7 +94,7 @@ extension Step {
 
   private func change(to role: Role, in term: Term?) {
     var statement = Statement.roleIs(role, Observed(term))
-    if implied.isExact { tested() }
+    if implied.isExact { recorder.tested() }
     switch role {
     case .leader:
       let wins = event.isRoleChange || prior.role != nil
@@ -63,77 +104,56 @@ extension Step {
       let begins = event.isRoleChange || event.kind == .campaignStarted
       if let term, begins { statement = .becameCandidate(term) }
       if let term, implied.role != nil {
-        let miss = missOfCampaign(from: term, in: term)
-        refute(.becameCandidate(term), miss, because: process.lines.role)
+        let miss = Candidacies.missOfCampaign(from: term, in: term)
+        recorder.refute(.becameCandidate(term), miss, because: lastLines.role)
       } else {
-        checkIsNoLeader(statement)
+        candidacies.checkIsNoLeader(statement)
       }
-    case .preCandidate: checkIsNoLeader(statement)
+    case .preCandidate: candidacies.checkIsNoLeader(statement)
     case .follower, .learner: break
     }
     // A missing role explains a new term too, so it is tested first.
-    if !implied.isExact, isAfter { settleTerm() }
-    leaveLeadership()
+    if !implied.isExact, isAfter { terms.settleTerm() }
+    transitions.leaveLeadership()
     implied.assume(role)
-    process.lines.role = event.witness(statement)
-    process.election = nil
-    if role == .candidate, let term { beginElection(term) }
-  }
-
-  /// Notes that a campaign begins here, so that the trace shows all of its votes.
-  func beginElection(_ term: Term) {
-    guard event.isRoleChange, isAfter else { return }
-    if state.votedFor != .known(nil), !has(.asksItself), !implied.isExact || !state.votedFor.isKnown {
-      cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
-    }
-    guard implied.isExact || implied.logged.contains(.voteResponse) else { return }
-    if !implied.isExact, !server.hasEveryMessage { server.campaigns = [] }
-    process.election = implied.known(term)
-    if let k = server.campaign(term) { server.campaigns[k].isWhole = true }
+    lastLines.role = event.witness(statement)
+    roleHistory.election = nil
+    if role == .candidate, let term { candidacies.beginElection(term) }
   }
 
   /// Takes in an election timeout, which is all that some programs log when they become a candidate.
   func timeOut() {
     guard !implied.isExact else { return }
-    checkIsNoLeader(.roleIs(.candidate, .unknown))
-    process.election = nil
+    candidacies.checkIsNoLeader(.roleIs(.candidate, .unknown))
+    roleHistory.election = nil
     if !implied.logged.contains(.termChange) { implied.assume(nil) }
   }
 
-  func checkIsNoLeader(_ shown: Statement) {
-    guard let role = implied.lastRole,
-      role.isCurrent && kinds.showsRoles || role.logged.contains(.becomeFollower)
-    else { return }
-    tested()
-    guard role.value == .leader else { return }
-    let miss = NearMiss(
-      of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))
-    reject(shown, miss, lacking: MissingStep(.becomeFollower), because: [process.lines.role, causeWitness])
-  }
-
   private func becomeLeader(_ shown: Statement, in term: Term?) {
-    if implied.logged.contains(.becomeCandidate) { tested() }
+    if implied.logged.contains(.becomeCandidate) { recorder.tested() }
     let before = implied.role
     if let role = implied.lastRole, role.rulesOut(.becomeCandidate),
       role.isCurrent || !has(.firstLeaderUnelected),
       term != nil || !implied.isExact
     {
       var leadsAgain = false
-      if case .becameLeader(let led)? = process.lines.role?.statement, role.value == .leader {
+      if case .becameLeader(let led)? = lastLines.role?.statement, role.value == .leader {
         leadsAgain = term.isKnownAbove(led)
       }
       if leadsAgain || role.isOutsideElection {
         let miss = NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(role.value))
-        reject(shown, miss, lacking: missingCampaign(in: term), because: [process.lines.role])
+        missingSteps.reject(shown, miss, lacking: missingCampaign(in: term), because: [lastLines.role])
       }
     }
-    process.hasNeverLed = false
-    guard let term, implied.isExact || process.election?.value == term, let k = server.campaign(term) else {
+    roleHistory.hasNeverLed = false
+    guard let term, implied.isExact || roleHistory.election?.value == term, let k = campaigns.findOrAdd(term)
+    else {
       return
     }
-    if before != nil { server.campaigns[k].firstCountedIndex = .zero }
-    lead(k, shown, winsHere: before != nil || event.isRoleChange || prior.term != nil && kinds.showsRoles)
-    if implied.isExact { beginLeadership(of: term) }
+    if before != nil { campaigns[k].firstCountedIndex = .zero }
+    elections.lead(
+      k, shown, winsHere: before != nil || event.isRoleChange || prior.term != nil && kinds.showsRoles)
+    if implied.isExact { transitions.beginLeadership(of: term) }
   }
 
   /// An election for a term that the server was already in needs a restart that lost the term.
@@ -143,13 +163,13 @@ extension Step {
 
   func checkSenderIsCandidate(_ message: Message) {
     guard let role = implied.lastRole, role.rulesOut(.becomeCandidate) else { return }
-    if !implied.isExact { tested() }
+    if !implied.isExact { recorder.tested() }
     // A server that voted for itself has campaigned in this term, and may send the request late.
     let mayBeLate = implied.isExact && implied.vote == .known(event.server)
     guard role.isOutsideElection, !mayBeLate else { return }
     let miss = NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(role.value))
-    reject(
-      sentStatement, miss, lacking: missingCampaign(in: message.term.value), because: [process.lines.role])
+    missingSteps.reject(
+      sentStatement, miss, lacking: missingCampaign(in: message.term.value), because: [lastLines.role])
   }
 
   /// The role, if a step-down would have been logged before any of its effects.
@@ -158,30 +178,30 @@ extension Step {
   }
 
   /// Takes in a line in which the server names its leader.
-  func follow(_ leader: ServerID) {
+  func followLeader(_ leader: ServerID) {
     guard let term = event.termAfter, !implied.logged.isEmpty else { return }
     if areOne(leader, event.server) { return checkIsLeader(.leads(term), in: term) }
     guard let role = roleBeforeEffects, term == implied.term else { return }
-    tested()
+    recorder.tested()
     if role == .candidate { refuseCandidate(.followsLeader(leader, term), in: term) }
   }
 
   private func checkYields(in term: Term) {
-    let mayPrecedeHandling = process.causeIsFresh && (!isAfter || event.isBackground)
-    guard !mayPrecedeHandling, let message = process.cause?.value, message.body.isReplication,
+    let mayPrecedeHandling = handling.causeIsFresh && (!isAfter || event.isBackground)
+    guard !mayPrecedeHandling, let message = handling.cause?.value, message.body.isReplication,
       message.source != event.server, message.term == .known(term)
     else { return }
-    tested()
+    recorder.tested()
     refuseCandidate(.roleIs(.candidate, .known(term)), in: term)
-    process.cause = nil
+    handling.cause = nil
   }
 
   /// A candidate that hears of the term's leader becomes a follower.
   private func refuseCandidate(_ shown: Statement, in term: Term) {
     let miss = NearMiss(of: .candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate))
-    reject(
+    missingSteps.reject(
       shown, miss, lacking: MissingStep(.becomeFollower, term: term),
-      because: [process.lines.role, causeWitness])
+      because: [lastLines.role, handling.receipt])
   }
 
   /// A former leader may still send what it queued, so without the state at the line only a process that never led is wrong.
@@ -189,38 +209,38 @@ extension Step {
   /// - Returns: whether the message can be compared with its sender's state as leader.
   func checkSenderIsLeader(_ message: Message, hasOwnTerm: Bool) -> Bool {
     if hasOwnTerm, implied.role.mayEqual(.leader) { return true }
-    guard hasOwnTerm || process.hasNeverLed else { return false }
-    tested()
+    guard hasOwnTerm || roleHistory.hasNeverLed else { return false }
+    recorder.tested()
     refuseNonLeader(
-      sentStatement, in: message.term.value, because: hasOwnTerm ? process.lines.role : process.lines.start)
+      sentStatement, in: message.term.value, because: hasOwnTerm ? lastLines.role : lastLines.start)
     return false
   }
 
   private func checkIsLeader(_ shown: Statement, in term: Term?) {
     guard let role = implied.lastRole, role.logged.contains(.becomeLeader) else { return }
-    tested()
-    if role.value != .leader { refuseNonLeader(shown, in: term, because: process.lines.role) }
+    recorder.tested()
+    if role.value != .leader { refuseNonLeader(shown, in: term, because: lastLines.role) }
   }
 
   private func refuseNonLeader(_ shown: Statement, in term: Term?, because cause: Witness?) {
     let miss = NearMiss(
       of: .senderIsLeader, expected: .role(.leader), found: implied.lastRole.map { .role($0.value) })
-    reject(shown, miss, lacking: MissingStep(.becomeLeader, term: term), because: [cause])
+    missingSteps.reject(shown, miss, lacking: MissingStep(.becomeLeader, term: term), because: [cause])
   }
 
   /// Whether a follower passes on a committed snapshot, as some do to relieve the leader; that is a deviation from Raft §7.
   func isRelayedSnapshot(_ message: Message) -> Bool {
-    guard message.body.type == .installSnapshotRequest, server.hasEveryMessage, !implied.isExact,
+    guard message.body.type == .installSnapshotRequest, recording.hasEveryMessage, !implied.isExact,
       let term = message.term.value, let index = message.body.commit,
-      mayHaveLearned(index) || index <= server.ownCommit
+      knownCommits.mayHaveLearned(index) || index <= commitBounds.own
     else { return false }
-    let campaign = server.knownCampaign(term).map { server.campaigns[$0] }
+    let campaign = campaigns.find(term).map { campaigns[$0] }
     // A server may ask a peer for a chunk before that peer has heard from the leader.
-    let last = process.inputs.last?.value
+    let last = inputs.last?.value
     let wasAsked =
       campaign == nil && last?.body.type == .installSnapshotResponse && last?.term == message.term
-    guard campaign?.leads == nil, server.following.term == term || wasAsked else { return false }
-    refute(
+    guard campaign?.leads == nil, following.term == term || wasAsked else { return false }
+    recorder.refute(
       sentStatement,
       NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(.follower)).harmless())
     return true

@@ -3,62 +3,98 @@ import TraceCore
 /// Snapshots: they cover only committed entries, and are installed only from a leader.
 ///
 /// Raft §7 and Figure 13.
-extension Step {
+final class Snapshots: EventReader {
   private static let receivedSnapshotMaximum = 16
+
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let applying: Applying
+  private let knownCommits: KnownCommits
+  private let possibleEntries: PossibleEntries
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly @Indirect private var previousState: Cited<Observation>?
+  @Writable @Indirect private var following: Following
+  @Writable private var logHistory: LogHistory
+  @Writable private var handling: Handling
+  @Writable @Indirect private var ownLog: ShownLog
+  @Writable private var commitState: CommitState
+  @Writable private var ownSnapshots: ProcessSnapshots
+  @Writable @Indirect private var appliedEntries: AppliedEntries
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    applying = wiring.applying
+    knownCommits = wiring.knownCommits
+    possibleEntries = wiring.possibleEntries
+    _implied = ReadOnly(wiring.state.implied)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _previousState = ReadOnly(wiring.state.process.previousState)
+    _following = Writable(wiring.state.server.following)
+    _logHistory = Writable(wiring.state.server.logHistory)
+    _handling = Writable(wiring.state.process.handling)
+    _ownLog = Writable(wiring.state.process.ownLog)
+    _commitState = Writable(wiring.state.process.commitState)
+    _ownSnapshots = Writable(wiring.state.process.ownSnapshots)
+    _appliedEntries = Writable(wiring.state.process.appliedEntries)
+  }
 
   /// Takes in a snapshot that a leader has sent; the leader's log supplies a term that the message lacks.
   func expect(_ sent: Snapshot, from leader: ShownLog?) {
     var snapshot = sent
     snapshot.lastIncludedTerm = sent.lastIncludedTerm.or(
       Observed(leader?.knownTerm(at: sent.lastIncludedIndex)))
-    process.pendingSnapshot = snapshot
-    process.restore(through: sent.lastIncludedIndex)
-    process.receivedSnapshots.removeAll { $0.lastIncludedIndex == sent.lastIncludedIndex }
-    process.receivedSnapshots =
-      process.receivedSnapshots.suffix(Self.receivedSnapshotMaximum - 1) + [snapshot]
+    handling.pendingSnapshot = snapshot
+    ownSnapshots.restore(through: sent.lastIncludedIndex)
+    ownSnapshots.received.removeAll { $0.lastIncludedIndex == sent.lastIncludedIndex }
+    ownSnapshots.received =
+      ownSnapshots.received.suffix(Self.receivedSnapshotMaximum - 1) + [snapshot]
   }
 
   /// Lets an earlier snapshot explain a line that shows it to be installed.
   func resumeSnapshot() {
     var index = kinds.showsLogs ? nil : state.snapshotIndex.value ?? state.commitIndex.value
     if case .snapshotInstalled(let snapshot) = event.kind { index = snapshot.lastIncludedIndex }
-    guard let k = process.receivedSnapshots.firstIndex(where: { $0.lastIncludedIndex == index }) else {
+    guard let k = ownSnapshots.received.firstIndex(where: { $0.lastIncludedIndex == index }) else {
       return
     }
-    let snapshot = process.receivedSnapshots.remove(at: k)
-    guard process.pendingSnapshot != snapshot else { return }
-    process.pendingSnapshot = snapshot
-    process.lateSnapshotIndex = max(process.lateSnapshotIndex, snapshot.lastIncludedIndex)
+    let snapshot = ownSnapshots.received.remove(at: k)
+    guard handling.pendingSnapshot != snapshot else { return }
+    handling.pendingSnapshot = snapshot
+    ownSnapshots.lateIndex = max(ownSnapshots.lateIndex, snapshot.lastIncludedIndex)
     // If no event marks the installation, it may have preceded the last request.
     guard !kinds.showsLogs else { return }
-    process.hasUnknownEffect = true
-    server.following.acceptable.reach = server.following.reach
-    server.following.acceptable.leaderCommit = server.following.leaderCommit
+    handling.hasUnknownEffect = true
+    following.acceptable.reach = following.reach
+    following.acceptable.leaderCommit = following.leaderCommit
   }
 
   func take(_ snapshot: Snapshot) {
-    if currentCommit == nil, let commit = writtenCommit, snapshot.lastIncludedIndex > commit {
+    if knownCommits.atEvent == nil, let commit = knownCommits.written, snapshot.lastIncludedIndex > commit {
       let miss = missOfUncommitted(snapshot.lastIncludedIndex, commit)
-      recordAsWritten(finding(.tookSnapshot(snapshot), miss, because: [commitLine]))
+      recorder.recordAsWritten(recorder.finding(.tookSnapshot(snapshot), miss, because: [knownCommits.line]))
     }
-    guard process.isExact else { return }
-    process.snapshotFloor = max(process.snapshotFloor, snapshot.lastIncludedIndex)
-    tested()
+    guard followsEachStep else { return }
+    ownSnapshots.floor = max(ownSnapshots.floor, snapshot.lastIncludedIndex)
+    recorder.tested()
     checkOwn(snapshot, .tookSnapshot(snapshot))
   }
 
   /// A snapshot that a server takes or sends ends with a committed entry of its log.
   func checkOwn(_ snapshot: Snapshot, _ shown: Statement) {
     let index = snapshot.lastIncludedIndex
-    if let commit = currentCommit, index > max(commit, process.restoredIndex) {
-      return refute(shown, missOfUncommitted(index, commit), because: commitLine)
+    if let commit = knownCommits.atEvent, index > max(commit, ownSnapshots.restoredIndex) {
+      return recorder.refute(shown, missOfUncommitted(index, commit), because: knownCommits.line)
     }
     guard kinds.showsLogs || event.message != nil, let term = snapshot.lastIncludedTerm.value,
-      process.log.contains(term, at: index) == false
+      ownLog.contains(term, at: index) == false
     else { return }
     let miss = NearMiss(
-      of: .snapshotIsOwn, expected: process.log.knownTerm(at: index).map { .term($0) }, found: .term(term))
-    refute(shown, miss, because: process.lines.log)
+      of: .snapshotIsOwn, expected: ownLog.knownTerm(at: index).map { .term($0) }, found: .term(term))
+    recorder.refute(shown, miss, because: lastLines.log)
   }
 
   private func missOfUncommitted(_ index: LogIndex, _ commit: LogIndex) -> NearMiss {
@@ -68,52 +104,56 @@ extension Step {
   /// The snapshot in a state covers only entries that the server can know to be committed.
   func checkShownSnapshot(_ term: Term) {
     guard let index = state.snapshotIndex.value, let commit = state.commitIndex.value, index > commit,
-      index > ownCommit, !mayHaveLearned(index), index != process.shown?.value.snapshotIndex.value
+      index > knownCommits.asLeader, !knownCommits.mayHaveLearned(index),
+      index != previousState?.value.snapshotIndex.value
     else { return }
-    recordUnlessAlone(finding(.commitIs(commit), missOfUncommitted(index, commit)), in: term)
+    recorder.recordUnlessAlone(
+      recorder.finding(.commitIs(commit), missOfUncommitted(index, commit)), in: term)
   }
 
   func install(_ snapshot: Snapshot) {
     let index = snapshot.lastIncludedIndex
     let shown = Statement.installedSnapshot(snapshot)
-    server.hasOwnLogLines = true
-    process.restore(through: index)
-    checkOrder(ofSnapshot: index, event.witness(shown))
-    guard process.isExact else { return }
-    tested()
-    let sent = process.pendingSnapshot?.lastIncludedIndex
-    let floor = max(process.commitFloor, process.snapshotFloor)
-    let showsRequest = dialect.showsMessages && !process.mayFollowUnseenCause && !server.mayHaveUnseenRequest
+    logHistory.hasOwnLines = true
+    ownSnapshots.restore(through: index)
+    applying.checkOrder(ofSnapshot: index, event.witness(shown))
+    guard followsEachStep else { return }
+    recorder.tested()
+    let sent = handling.pendingSnapshot?.lastIncludedIndex
+    let floor = max(commitState.floor, ownSnapshots.floor)
+    let showsRequest =
+      dialect.showsMessages && !handling.mayFollowUnseenCause && !recording.mayHaveUnseenRequest
     if showsRequest, implied.term != nil, sent != index {
-      refute(
+      recorder.refute(
         shown, NearMiss(of: .installIsExplained, expected: sent.map { .index($0) }, found: .index(index)),
-        because: causeWitness)
+        because: handling.receipt)
     } else if index < floor {
-      refute(shown, missOfFall(from: floor, to: index), because: commitLine, causeWitness)
+      recorder.refute(
+        shown, CommitIndex.missOfFall(from: floor, to: index), because: knownCommits.line, handling.receipt)
     }
-    process.snapshotFloor = max(process.snapshotFloor, index)
+    ownSnapshots.floor = max(ownSnapshots.floor, index)
     replaceLog(by: index, snapshot.lastIncludedTerm.value)
     guard !isAfter else { return }
-    process.commitIndex = nil
-    process.applied.current = nil
+    commitState.index = nil
+    appliedEntries.current = nil
   }
 
   /// Keeps the entries after a snapshot if the log agrees with it, and discards them otherwise.
   private func replaceLog(by index: LogIndex, _ term: Term?) {
-    switch process.log.contains(term, at: index) {
+    switch ownLog.contains(term, at: index) {
     case true?: break
-    case false?: process.log = ShownLog(last: index, term: term)
+    case false?: ownLog = ShownLog(last: index, term: term)
     case nil:
       let end = isAfter ? state.lastHeldIndex : nil
-      process.log = end.map { ShownLog(last: $0, term: state.lastLogTerm.value) } ?? ShownLog()
-      process.log.learn(term, at: index)
+      ownLog = end.map { ShownLog(last: $0, term: state.lastLogTerm.value) } ?? ShownLog()
+      ownLog.learn(term, at: index)
     }
   }
 
   /// The failed requirement if a log that agrees with a snapshot loses the entries after it.
   func missOfDiscarding(through last: LogIndex, for snapshot: Snapshot) -> NearMiss? {
     let index = snapshot.lastIncludedIndex
-    guard index < last, process.log.contains(snapshot.lastIncludedTerm.value, at: index) == true else {
+    guard index < last, ownLog.contains(snapshot.lastIncludedTerm.value, at: index) == true else {
       return nil
     }
     return NearMiss(of: .installKeepsWhatFollows, expected: .index(last), found: .index(index))
@@ -124,15 +164,16 @@ extension Step {
   /// - Parameter isCommitted: whether the line shows that the last entry is committed, and so cannot be an older one.
   func contradictedSnapshot(by last: LogPosition, isCommitted: Bool) -> (last: LogPosition, witness: Witness)?
   {
-    guard let sent = server.sentSnapshot?.last, last.index == sent.index else { return nil }
-    tested()
+    guard let sent = logHistory.sentSnapshot?.last, last.index == sent.index else { return nil }
+    recorder.tested()
     guard last.term != sent.term else { return nil }
-    return isCommitted || last.term == .zero || !mayHaveHeld(last) ? server.sentSnapshot : nil
+    return isCommitted || last.term == .zero || !possibleEntries.mayHaveHeld(last)
+      ? logHistory.sentSnapshot : nil
   }
 
   func refuseSnapshotTerm(_ last: LogPosition, _ shown: Statement) {
-    guard let snapshot = server.sentSnapshot.take() else { return }
+    guard let snapshot = logHistory.sentSnapshot.take() else { return }
     let miss = NearMiss(of: .installKeepsTerm, expected: .position(snapshot.last), found: .position(last))
-    record(finding(shown, miss).triggered(by: snapshot.witness))
+    recorder.record(recorder.finding(shown, miss).triggered(by: snapshot.witness))
   }
 }

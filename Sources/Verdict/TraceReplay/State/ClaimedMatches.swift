@@ -120,7 +120,7 @@ struct ClaimedMatches {
   private func configurations(at commit: Commit, in group: GroupID, _ replay: Replay) -> [Configuration] {
     let known = replay.shared.quorums.configurations(ofSlot: commit.slot, group: Int(group.rawValue))
     guard known.isEmpty else { return known.map { replay.symbols[$0] } }
-    let shown = Set(replay.groups[Int(group.rawValue)].slots.keys).union(links.map(\.follower))
+    let shown = Set(replay.groups[Int(group.rawValue)].record.slots.keys).union(links.map(\.follower))
     return [Configuration(voters: shown.sorted())]
   }
 }

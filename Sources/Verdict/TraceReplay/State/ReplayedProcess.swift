@@ -2,119 +2,110 @@ import TraceCore
 
 /// What the rules remember about one incarnation of a server, besides its `CarriedState`.
 struct ReplayedProcess {
-  /// The lines that showed a part of the state last.
-  struct Lines {
-    var term: Witness?
-    var vote: Witness?
-    var role: Witness?
-    var voteRequest: Witness?
-    var configuration: Witness?
-    var start: Witness?
-    @Indirect var logEnd: Cited<LogEnd>?
-
-    /// The line that showed the end of the log, or else the start.
-    var log: Witness? { logEnd.map { $0.witness(.logEnd($0.value)) } ?? start }
-  }
-
   /// Its copies share each indirect part until they change it.
   static let blank = ReplayedProcess()
 
-  /// Whether its log, commit index and last applied entry follow each of its steps.
-  var isExact = false
-  var lines = Lines()
-  /// The roles that it has entered in a line that declares logged steps.
-  var declaredRoles: [Role] = []
+  var lastLines = LastLines()
+  var previousStep = PreviousStep()
+  /// The latest state with a term, in a trace of every message.
+  @Indirect var previousState: Cited<Observation>?
 
-  /// The latest term in which it has voted, and the latest in which it has voted for itself.
-  var votedTerm: Term?
-  var ownVoteTerm: Term?
-  var voteRequest: Ballot?
-  /// The request that it received last, until its log changes.
-  @Indirect var comparedLogs: ComparedLogs?
-  /// The term of the election that it has started.
-  var election: Known<Term>?
+  var handling = Handling()
+  @Indirect var inputs = RecentInputs()
+  var openRequests = PendingRequests<RequestArrival>()
+  @Indirect var sentTerms = OutdatedTerms.Sender()
   /// The highest term in a message that it has sent.
-  var entered: EnteredTerm?
-  /// The first term that a running process showed; it may have led any earlier one.
-  var firstShownTerm = Term.zero
-  /// Whether it would have logged a leadership since its start, and has not.
-  var hasNeverLed = false
+  var enteredTerm: EnteredTerm?
+
+  var roleHistory = RoleHistory()
+  var voting = Voting()
+  /// The vote request that it received last, until its log changes.
+  @Indirect var comparedLogs: ComparedLogs?
 
   /// The log that its steps imply; unlike the carried log, it has the terms that only its leader's lines show.
-  @Indirect var log = ShownLog()
+  @Indirect var ownLog = ShownLog()
   /// Its latest truncation, unless an append has restored what it had promised.
   @Indirect var truncation: Cited<LogIndex>?
-  var commitIndex: LogIndex?
-  /// Whether the commit index may have risen without a line before the current term or role began.
-  var commitMayBeOld = false
-  /// The commit index that a step showed last, and the term in which one did.
-  var commitFloor = LogIndex.zero
-  var commitTerm: Term?
-  /// The commit index that was reported for exceeding the log, while it still does.
-  var commitBeyondLog: LogIndex?
-  /// Whether a commit has had a line in its present term and role.
-  var writesCommits = false
-  /// The highest commit index in a heartbeat for which its sender was blamed.
-  var misreportedCommit = LogIndex.zero
-  /// The last index that a snapshot which it took or installed covers.
-  var snapshotFloor = LogIndex.zero
-  /// The last index of the state that it recovered, or got in a leader's snapshot.
-  ///
-  /// It is committed even if the commit index is lower. hashicorp/raft restores a snapshot without raising its commit index.
-  var restoredIndex = LogIndex.zero
-  @Indirect var applied = AppliedEntries()
+  var commitState = CommitState()
+  var ownSnapshots = ProcessSnapshots()
+  @Indirect var appliedEntries = AppliedEntries()
 
-  /// The last message that it received, if that must explain its next steps.
-  @Indirect var cause: Cited<Message>?
-  /// Whether only background events have been logged since `cause`.
-  var causeIsFresh = false
-  /// The highest term that it received since a line showed its own; it may or may not have adopted it.
-  var highestReceivedTerm = Term.zero
-  @Indirect var adopted: Adoption?
-  /// The expected effect of `cause`.
-  @Indirect var pending: PendingAppend?
-  @Indirect var pendingSnapshot: Snapshot?
-  /// Whether the last message's effect on the log is unknown: it shows too little, or it has no line.
-  var hasUnknownEffect = true
-  /// The latest snapshots that leaders have sent; the application may install one after further messages.
-  var receivedSnapshots: [Snapshot] = []
-  /// The highest index of a snapshot that was installed after further messages had arrived.
-  var lateSnapshotIndex = LogIndex.zero
+  var openMatches = OpenMatches()
+  var openReads: [OpenRead] = []
+  @Indirect var openChanges = OpenChanges()
 
-  /// The terms in which a claim that it has sent, or an excess that it has received, waits for a line with its log.
-  var termOfOpenClaim: Term?
-  var termOfOpenExcess: Term?
-  var sentRequests = RecentRequests()
-
-  var requests = PendingRequests<RequestArrival>()
-  @Indirect var inputs = RecentInputs()
-  @Indirect var sender = OutdatedTerms.Sender()
-  var reads: [OpenRead] = []
-  @Indirect var changes = OpenChanges()
-  /// The latest state with a term, in a trace of every message.
-  @Indirect var shown: Cited<Observation>?
-  /// The latest step, in a trace of every step, and whether its line shows the state after it.
-  var position: SourcePosition?
-  var isUpToDate = true
-
-  /// Whether its steps may result from a message that it received before its first line.
-  var mayFollowUnseenCause: Bool { cause == nil && hasUnknownEffect }
-
-  mutating func restore(through index: LogIndex) { restoredIndex = max(restoredIndex, index) }
-
-  /// Notes that the last message may have done anything to the uncommitted entries.
-  mutating func loseEffect() {
-    hasUnknownEffect = true
-    log.forget(after: commitFloor)
+  /// Only what the lines after a summary may complete.
+  var afterRemovedSteps: ReplayedProcess {
+    var next = ReplayedProcess.blank
+    next.openRequests = openRequests
+    next.openReads = openReads
+    next.openChanges = openChanges
+    next.ownSnapshots.received = ownSnapshots.received
+    return next
   }
 
   /// Keeps only what its messages have shown.
   mutating func forgetSteps() {
     var next = ReplayedProcess.blank
-    next.entered = entered
-    next.requests = requests
+    next.enteredTerm = enteredTerm
+    next.openRequests = openRequests
     next.inputs = inputs
-    next.sender = sender
+    next.sentTerms = sentTerms
     self = next
+  }
+}
+
+extension ReplayedProcess {
+  /// Where the rules find each part during an event.
+  final class Cells {
+    let lastLines = Cell(blank.lastLines)
+    let previousStep = Cell(blank.previousStep)
+    let previousState = Cell(blank._previousState)
+    let handling = Cell(blank.handling)
+    let inputs = Cell(blank._inputs)
+    let openRequests = Cell(blank.openRequests)
+    let sentTerms = Cell(blank._sentTerms)
+    let enteredTerm = Cell(blank.enteredTerm)
+    let roleHistory = Cell(blank.roleHistory)
+    let voting = Cell(blank.voting)
+    let comparedLogs = Cell(blank._comparedLogs)
+    let ownLog = Cell(blank._ownLog)
+    let truncation = Cell(blank._truncation)
+    let commitState = Cell(blank.commitState)
+    let ownSnapshots = Cell(blank.ownSnapshots)
+    let appliedEntries = Cell(blank._appliedEntries)
+    let openMatches = Cell(blank.openMatches)
+    let openReads = Cell(blank.openReads)
+    let openChanges = Cell(blank._openChanges)
+
+    /// Changes all parts at once; `body` must use only its argument.
+    func change(_ body: (inout ReplayedProcess) -> Void) {
+      var process = ReplayedProcess.blank
+      process.exchange(with: self)
+      body(&process)
+      process.exchange(with: self)
+    }
+  }
+
+  mutating func exchange(with cells: Cells) {
+    cells.lastLines.exchange(&lastLines)
+    cells.previousStep.exchange(&previousStep)
+    cells.previousState.exchange(&_previousState)
+    cells.handling.exchange(&handling)
+    cells.inputs.exchange(&_inputs)
+    cells.openRequests.exchange(&openRequests)
+    cells.sentTerms.exchange(&_sentTerms)
+    cells.enteredTerm.exchange(&enteredTerm)
+    cells.roleHistory.exchange(&roleHistory)
+    cells.voting.exchange(&voting)
+    cells.comparedLogs.exchange(&_comparedLogs)
+    cells.ownLog.exchange(&_ownLog)
+    cells.truncation.exchange(&_truncation)
+    cells.commitState.exchange(&commitState)
+    cells.ownSnapshots.exchange(&ownSnapshots)
+    cells.appliedEntries.exchange(&_appliedEntries)
+    cells.openMatches.exchange(&openMatches)
+    cells.openReads.exchange(&openReads)
+    cells.openChanges.exchange(&_openChanges)
   }
 }

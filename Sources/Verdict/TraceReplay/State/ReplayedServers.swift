@@ -13,7 +13,7 @@ struct ReplayedServers {
   }
 
   mutating func noteGap(in slot: Int) {
-    lasting[slot] = lasting[slot].afterGap(hadEveryStep: processes[slot].position != nil)
+    lasting[slot] = lasting[slot].afterGap(hadEveryStep: processes[slot].previousStep.position != nil)
     processes[slot] = .blank
   }
 }

@@ -61,7 +61,7 @@ struct ExplainTopicTests {
   @Test("A requirement names the files that check it", arguments: ReplayRule.all)
   func requirementSource(_ rule: ReplayRule) throws {
     let files = try Set(ReplayRule.all.map(\.sourceFile)).filter {
-      try PackageFile.text($0).replacing("credit(.", with: "").contains(".\(rule.name)")
+      try PackageFile.text($0).replacing("recorder.credit(.", with: "").contains(".\(rule.name)")
     }
     #expect(files == [rule.sourceFile])
     #expect(try PackageFile.text(rule.stepFile).contains(" func "))
