@@ -43,7 +43,9 @@ struct TimestampScanner {
     cursor.position += count
     let scale = (0..<unit.decimals).reduce(1) { scale, _ in scale * 10 }
     let fraction = cursor.fraction() / (1_000_000_000 / scale)
-    guard let nanoseconds = Int64(exactly: Int128(whole) * Int128(scale) + Int128(fraction)) else { return nil }
+    guard let nanoseconds = Int64(exactly: Int128(whole) * Int128(scale) + Int128(fraction)) else {
+      return nil
+    }
     return Timestamp(nanoseconds: nanoseconds, end: cursor.position, spelling: .unix(unit))
   }
 
@@ -92,7 +94,9 @@ struct TimestampScanner {
     let isNumeric = cursor.next.isDigit
     // Only `20310302` may be followed by a clock without colons, or without a separator.
     let isCompact = cursor.digitCount == 8 || cursor.digitCount == 14
-    guard let day = isNumeric ? WrittenDay.fromDigits(&cursor) : WrittenDay.fromName(&cursor) else { return nil }
+    guard let day = isNumeric ? WrittenDay.fromDigits(&cursor) : WrittenDay.fromName(&cursor) else {
+      return nil
+    }
     let hasSeparator = cursor.skip(oneOf: Self.separators)
     guard hasSeparator || isCompact else { return nil }
     let hasCompactClock = isCompact && cursor.digitCount == 6

@@ -27,7 +27,9 @@ struct WrittenClock {
 
   /// `6:55`, `06:55:54.1`.
   static func withColons(_ cursor: inout TimeCursor) -> WrittenClock? {
-    guard let hour = cursor.smallNumber(), let minute = cursor.number(after: ":", count: 2) else { return nil }
+    guard let hour = cursor.smallNumber(), let minute = cursor.number(after: ":", count: 2) else {
+      return nil
+    }
     guard let second = cursor.number(after: ":", count: 2) else {
       return WrittenClock(hour: hour, minute: minute)
     }
