@@ -105,8 +105,10 @@ package struct PrintedStateReader: TraceReader {
     }
     if let fault = fault(of: records, in: text) {
       refusedKey = unreadKey
+      let limit = "a record that nests at most \(Span<UInt8>.bracketDepthMaximum) levels of brackets"
       throw ReadingError(
-        file: lines.name, line: line.number, found: ReadingError.quote(text.bytes.span), expected: fault)
+        file: lines.name, line: line.number, found: ReadingError.quote(text.bytes.span),
+        expected: text.bytes.span.nestsTooDeeply ? limit : fault)
     }
     if let unreadKey { tally.unreadElectionLines.add(.unreadField(key: unreadKey), line: place) }
     if !line.isTerminated, !records.isEmpty { dropLastValue(of: &records, in: text, at: place) }

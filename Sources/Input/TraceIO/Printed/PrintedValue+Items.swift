@@ -61,10 +61,13 @@ extension PrintedValue {
   }
 
   /// The items, if each has a key; nil for any other value.
-  package var members: [Item]? {
+  package var members: [Item]? { members(nil) }
+
+  func members(_ lists: RecentLists?) -> [Item]? {
     guard let brackets, !brackets.isList else { return nil }
     let isMap = brackets.opening.is("{") || brackets.type.elementsEqual("map".utf8)
-    return brackets.content.bareMembers(mayBeNumbered: isMap)
+    let content = brackets.content
+    return content.bytes.span.keyedItems(mayBeNumbered: isMap, lists)?.map(content.item)
   }
 
   /// The items of a text without brackets, if each has a key.

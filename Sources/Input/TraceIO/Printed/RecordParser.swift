@@ -11,6 +11,7 @@ package final class RecordParser {
   private var keyCount = 0
   private let sentences: SentenceSplitter
   private var readsSentence = false
+  private let lists = RecentLists()
 
   package init(_ lexicon: Lexicon = Lexicon()) {
     self.lexicon = lexicon
@@ -60,7 +61,7 @@ package final class RecordParser {
   private func add(line: PrintedValue, to record: inout PrintedRecord, _ place: Place) {
     if readsSentence { return add(sentence: line, to: &record, place) }
     if line.bytes.first?.is("{") == true, addObject(line, key: nil, to: &record, place) { return }
-    let (items, isOpen) = line.bytes.span.lineItems()
+    let (items, isOpen) = line.bytes.span.lineItems(lists)
     if isOpen { record.isOpen = true }
     for item in items {
       let value = line.part(item.value)
@@ -100,7 +101,7 @@ package final class RecordParser {
   private func addObject(
     _ value: PrintedValue, key: FieldKey?, to record: inout PrintedRecord, _ outer: Place
   ) -> Bool {
-    guard outer.depth < Self.depthMaximum, let members = value.members else { return false }
+    guard outer.depth < Self.depthMaximum, let members = value.members(lists) else { return false }
     let place = Place(key: key ?? outer.key, object: record.objects.count, depth: outer.depth + 1)
     record.objects.append(
       PrintedRecord.Object(parent: outer.object, key: key, type: value.brackets?.type ?? []))

@@ -1,16 +1,22 @@
 /// Splits a whole line into items, of which those without a key are prose, a logger's prefix or a value by itself.
 extension Span<UInt8> {
   /// - Returns: the items, and whether a bracket or a quoted value is left open.
-  func lineItems() -> (items: [ItemPlace], isOpen: Bool) {
+  func lineItems(_ lists: RecentLists? = nil) -> (items: [ItemPlace], isOpen: Bool) {
+    var search = JoinedKeySearch()
+    return lineItems(lists, &search)
+  }
+
+  func lineItems(_ lists: RecentLists?, _ search: inout JoinedKeySearch) -> (items: [ItemPlace], isOpen: Bool)
+  {
     var items: [ItemPlace] = []
     var isOpen = false
     var mark: KeyPlace.Mark?
     var i = skipping(from: 0, while: \.separatesFields)
     while i < count {
-      if let key = keyInLine(at: i, after: mark) {
+      if let key = keyInLine(at: i, after: mark, &search) {
         let start = key.name.lowerBound
         if start > i + 1, !self[start - 1].isQuotationMark { items.append(ItemPlace(value: i..<start)) }
-        let value = value(after: key, &isOpen)
+        let value = value(after: key, &isOpen, lists: lists)
         items.append(ItemPlace(key: key.name, value: value))
         mark = byte(value.lowerBound).isOpeningBracket && mark == nil ? nil : key.mark
         i = value.upperBound
@@ -25,15 +31,11 @@ extension Span<UInt8> {
   }
 
   /// The key of a field, which may follow a prefix without a space, as in `DEBUG:root:node=1`.
-  func keyInLine(at start: Int, after mark: KeyPlace.Mark?) -> KeyPlace? {
+  func keyInLine(at start: Int, after mark: KeyPlace.Mark?, _ search: inout JoinedKeySearch) -> KeyPlace? {
     let key = key(at: start)
     if let key, key.mark != .colon { return key.mark == .space ? nil : key }
     if let key, mark == .colon, !isLabel(key, allowsEquals: true) { return key }
-    let sign = skipping(from: start) {
-      !$0.separatesFields && !$0.isOpeningBracket && !$0.isQuotationMark && !$0.is("=")
-    }
-    let name = skippingBack(from: sign, while: \.continuesName)
-    if byte(sign).is("="), name > start, let inner = self.key(at: name) { return inner }
+    if let inner = search.key(after: start, in: self) { return inner }
     return key.flatMap { isLabel($0, allowsEquals: false) ? nil : $0 }
   }
 
@@ -51,7 +53,9 @@ extension Span<UInt8> {
   }
 
   /// - Parameter isInSentence: whether a comma before any word ends the value.
-  func value(after key: KeyPlace, _ isOpen: inout Bool, isInSentence: Bool = false) -> Range<Int> {
+  func value(after key: KeyPlace, _ isOpen: inout Bool, isInSentence: Bool = false, lists: RecentLists? = nil)
+    -> Range<Int>
+  {
     let start = skipping(from: key.end, while: \.isWhiteSpace)
     let isEmpty = start > key.end && key.mark == .equals && self.key(at: start)?.mark == .equals
     guard !isEmpty else { return key.end..<key.end }
@@ -59,7 +63,7 @@ extension Span<UInt8> {
     var i = start
     while i < count, !endsValue(at: i, from: start) {
       if isInSentence, self[i].isOne(of: ",;"), byte(i + 1).isLetter { break }
-      guard let end = endOfPart(at: i) else {
+      guard let end = endOfPart(at: i, lists) else {
         if self[i].isOpeningBracket { isOpen = true }
         return start..<Swift.max(i, Swift.min(start + 1, count))
       }

@@ -46,21 +46,21 @@ extension Span<UInt8> {
   }
 
   /// The items of a struct or a map; nil if the first has no key, or a bracket has no partner.
-  func keyedItems(mayBeNumbered: Bool) -> [ItemPlace]? {
+  func keyedItems(mayBeNumbered: Bool, _ lists: RecentLists? = nil) -> [ItemPlace]? {
     let start = skipping(from: 0, while: \.isWhiteSpace)
     guard let first = key(at: start, mayBeNumber: mayBeNumbered) else { return nil }
     if first.mark == .space { return alternatingItems() }
     let isNumbered = self[start].isDigit
-    if first.name.lowerBound > start { return items(from: first, needsComma: true, isNumbered)?.items }
+    if first.name.lowerBound > start { return items(from: first, needsComma: true, isNumbered, lists)?.items }
     // Go separates fields by spaces and Java by commas, and neither quotes a text, which may have both.
-    guard let (all, commas) = items(from: first, needsComma: false, isNumbered) else { return nil }
+    guard let (all, commas) = items(from: first, needsComma: false, isNumbered, lists) else { return nil }
     let isGo = first.mark == .colon && !byte(first.end).isWhiteSpace && !commas.isFirst
     guard commas.count > 0, commas.count < all.count - 1, !isGo else { return all }
-    return items(from: first, needsComma: true, isNumbered)?.items
+    return items(from: first, needsComma: true, isNumbered, lists)?.items
   }
 
   /// A value ends where the next key with the same mark begins.
-  private func items(from first: KeyPlace, needsComma: Bool, _ isNumbered: Bool)
+  private func items(from first: KeyPlace, needsComma: Bool, _ isNumbered: Bool, _ lists: RecentLists?)
     -> (items: [ItemPlace], commas: (count: Int, isFirst: Bool))?
   {
     var items: [ItemPlace] = []
@@ -70,7 +70,7 @@ extension Span<UInt8> {
     var i = first.end
     while i < count {
       guard self[i].separatesItems else {
-        guard let end = endOfPart(at: i) else { return nil }
+        guard let end = endOfPart(at: i, lists) else { return nil }
         i = end
         continue
       }

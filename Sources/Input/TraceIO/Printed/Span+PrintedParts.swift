@@ -26,6 +26,14 @@ extension Span<UInt8> {
     return follow(&stack, from: start).flatMap { stack.depth == 0 ? $0 : nil }
   }
 
+  /// Whether brackets nest more deeply than is read, before any fail to match.
+  package var nestsTooDeeply: Bool {
+    var stack = BracketStack()
+    var start = 0
+    while start < count, let end = follow(&stack, from: start) { start = end }
+    return stack.depth > Self.bracketDepthMaximum
+  }
+
   /// Goes on until all brackets are closed or the text ends; nil if they do not match, or nest too deeply.
   @inline(__always)
   func follow(_ stack: inout BracketStack, from start: Int) -> Int? {
@@ -34,7 +42,7 @@ extension Span<UInt8> {
       let byte = self[i]
       i += 1
       if byte.isQuotationMark {
-        i = endOfQuotation(at: i - 1) ?? i
+        if let end = endOfQuotation(at: i - 1) { i = end } else { stack.hasLoneQuotationMark = true }
       } else if byte.isOpeningBracket, !beginsArrayAddress(at: i - 1) {
         guard stack.open(byte) else { return nil }
       } else if byte.isClosingBracket {
@@ -47,7 +55,7 @@ extension Span<UInt8> {
 
   /// Whether a bracket is that of Java's `[B@7f0101a`, which nothing closes.
   @inline(__always)
-  private func beginsArrayAddress(at start: Int) -> Bool {
+  func beginsArrayAddress(at start: Int) -> Bool {
     byte(start + 2).is("@") && self[start].is("[") && byte(start + 1).isOne(of: "BCDFIJSZ")
       && skipping(from: start + 3, while: \.isHexadecimal) > start + 6
   }
@@ -86,6 +94,8 @@ extension Span<UInt8> {
 struct BracketStack {
   private(set) var depth = 0
   private var kinds: UInt128 = 0
+  /// Whether a quotation mark between them has opened no quotation.
+  var hasLoneQuotationMark = false
 
   /// False if it nests too deeply.
   @inline(__always)

@@ -174,6 +174,13 @@ struct PrintedStateTests {
     #expect(outcome.status == 2 && outcome.errors.contains("run.txt:2"), "\(outcome)")
   }
 
+  @Test func `A record that nests too deeply is named with the limit`() throws {
+    let leader = State("a", 1, "leader", [1], 0)
+    let deep = String(repeating: "[", count: 100) + "8" + String(repeating: "]", count: 100)
+    let outcome = try check([leader.json(["1"]), leader.json(["1"]), leader.json([deep])])
+    #expect(outcome.status == 2 && outcome.errors.contains(/run.txt:3: .* at most 64 levels/), "\(outcome)")
+  }
+
   @Test(.long) func `Logs of 10,000 entries are read whole, and a record past the limit is an error`() throws
   {
     func record(_ node: String, _ role: String, changing changed: Int) -> String {

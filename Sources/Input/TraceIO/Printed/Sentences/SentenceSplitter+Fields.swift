@@ -15,7 +15,9 @@ extension SentenceSplitter {
     .log, .nextIndex, .matchIndex, .voters, .outgoingVoters, .learners,
   ]
 
-  func field(at start: Int, in text: PrintedValue, after previousWord: String?) -> Field? {
+  func field(
+    at start: Int, in text: PrintedValue, after previousWord: String?, _ search: inout JoinedKeySearch
+  ) -> Field? {
     let span = text.bytes.span
     let words = span.words(at: start)
     let isQualified = previousWord.map(Self.qualifiers.contains) ?? false
@@ -29,7 +31,7 @@ extension SentenceSplitter {
       if let field = field(unmarked: name, sense.meaning, in: text) { return field }
     }
     if let field = field(ofUnknown: words, in: text) { return field }
-    guard !isKnown, let key = span.keyInLine(at: start, after: .colon) else { return nil }
+    guard !isKnown, let key = span.keyInLine(at: start, after: .colon, &search) else { return nil }
     return field(ofUnknown: key, in: text)
   }
 

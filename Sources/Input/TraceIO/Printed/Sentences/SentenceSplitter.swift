@@ -39,10 +39,11 @@ final class SentenceSplitter {
     let span = text.bytes.span
     var items: [PrintedValue.Item] = []
     var previousWord: String?
+    var search = JoinedKeySearch()
     var i = span.skipping(from: 0, while: \.separatesFields)
     while i < span.count {
       let end: Int
-      if let field = field(at: i, in: text, after: previousWord) {
+      if let field = field(at: i, in: text, after: previousWord, &search) {
         items.append(PrintedValue.Item(key: text.slice(field.name), value: field.value))
         if let meaning = sense(of: text.slice(field.name))?.meaning, !shown.contains(meaning) {
           shown.append(meaning)
