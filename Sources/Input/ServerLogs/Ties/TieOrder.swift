@@ -17,7 +17,7 @@ final class TieOrder: InstantOrder {
   private var facts = LineFacts()
   /// Names are only compared here, so they stay out of the input's tables.
   private let names = ServerAliases(symbols: TraceSymbols())
-  private var pasts: [LineSource?: TiedSteps.Past] = [:]
+  private var pasts: [LineSource?: SourcePast] = [:]
   /// How the program's timestamps change within the collector's instants.
   private var ownTimes = TimeSteps()
   /// By the number of a line that is still to be read, the variables whose values it must not take.
@@ -61,7 +61,7 @@ final class TieOrder: InstantOrder {
     func time(_ line: Int) -> Int64 { isCoarse ? lines[line].time / .second : lines[line].time }
     let ties = Dictionary(grouping: steps) { time($0.line) }.sorted { $0.key < $1.key }.map(\.value)
     if !isShuffled { isShuffled = timesAreShuffled(lines, steps) }
-    var past = pasts[source] ?? TiedSteps.Past()
+    var past = pasts[source] ?? SourcePast()
     var indices = lines.indices.sorted { time($0) < time($1) }
     var positions = indices
     for (position, line) in indices.enumerated() { positions[line] = position }
