@@ -37,13 +37,12 @@ package struct GuessedLines {
     var wanted = Dictionary(grouping: places) { [$0.line, $0.state] }
     let numbers = Set(places.map(\.line))
     let isInFileOrder = !reader.isUnwrapped
-    var ahead = numbers.sorted(by: >)
+    var ahead = numbers.sorted(by: >).map(Int.init)
+    var next = ahead.popLast()
     var lines = QuotedLines()
     while !wanted.isEmpty, let line = try? reader.nextReadable() {
-      while let passed = ahead.last, passed < line.number { ahead.removeLast() }
-      if isInFileOrder, !lines.awaitsHeader, let next = ahead.last,
-        Int(next) - line.number > QuotedLines.reach
-      {
+      while let passed = next, passed < line.number { next = ahead.popLast() }
+      if isInFileOrder, !lines.awaitsHeader, let next, next - line.number > QuotedLines.reach {
         lines.skipFar()
         continue
       }

@@ -13,16 +13,33 @@ struct LanguageSign: Sendable {
   }
 
   func occurs(in line: Span<UInt8>) -> Bool {
-    for i in opening.indices {
-      let fits = opening[i].is("#") ? line.byte(i).isDigit : line.byte(i) == opening[i]
-      guard fits else { return false }
-    }
+    guard opens(line) else { return false }
     for phrase in phrases where !line.contains(phrase: phrase) { return false }
     return true
   }
 
-  /// The signs that the first bytes of a line can rule out, which are cheap enough for every line.
+  @inline(__always)
+  private func opens(_ line: Span<UInt8>) -> Bool {
+    for i in opening.indices {
+      let fits = opening[i].is("#") ? line.byte(i).isDigit : line.byte(i) == opening[i]
+      guard fits else { return false }
+    }
+    return true
+  }
+
+  /// Whether a line has the opening of any sign; this is cheap enough for every line, and rules out almost all.
+  static func hasOpening(_ line: Span<UInt8>) -> Bool {
+    let first = line.byte(0)
+    let candidates = byFirstByte[Int(first.isDigit ? UInt8(ascii: "#") : first)]
+    for i in candidates.indices where candidates[i].opens(line) { return true }
+    return false
+  }
+
+  /// The signs that the first bytes of a line can rule out.
   static let withOpening = all.filter { !$0.opening.isEmpty }
+
+  private static let byFirstByte = (0...UInt8.max).map { byte in withOpening.filter { $0.opening[0] == byte }
+  }
 
   static let all: [LanguageSign] = [go, python, rust, java, cpp, javaScript].flatMap { $0 }
 

@@ -28,7 +28,9 @@ package struct LanguageSurvey: Hashable, Sendable {
     guard !isSettled else { return }
     lineCount += 1
     let beginning = line.extracting(first: Self.lineLengthMaximum)
-    let signs = lineCount <= Self.sampleLineCount ? LanguageSign.all : LanguageSign.withOpening
+    let isInSample = lineCount <= Self.sampleLineCount
+    guard isInSample || LanguageSign.hasOpening(beginning) else { return }
+    let signs = isInSample ? LanguageSign.all : LanguageSign.withOpening
     var shown: Set<ProgramLanguage> = []
     for sign in signs where sign.occurs(in: beginning) { shown.insert(sign.language) }
     for language in shown { counts[language, default: 0] += 1 }

@@ -151,9 +151,9 @@ package struct TesterOutput: Hashable, Sendable {
   /// Rejects most lines without allocating.
   private static func mayBeOfTester(_ bytes: Span<UInt8>) -> Bool {
     // Every line of the tester begins with one of these bytes, unless it has "apply error" near its start.
-    if " \t=-TFWwpf".utf8.contains(bytes[0]) { return true }
-    let starts = 0..<min(max(bytes.count - "apply error".utf8.count, 0), 60)
-    return starts.contains { bytes.matches("apply error", at: $0) }
+    if bytes[0].isOne(of: " \t=-TFWwpf") { return true }
+    let head = bytes.extracting(first: min(bytes.count, 60 + "apply error".utf8.count) - 1)
+    return Platform.firstOffset(of: "apply error", in: head) != nil
   }
 
   private mutating func considerBeginning(_ text: Substring) -> LineKind? {

@@ -44,7 +44,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private var unreadWords = UnreadWords()
   private var namelessRequests = NamelessRequests()
   /// The shapes whose fields have been noted.
-  private var notedShapes: Set<Int> = []
+  private var notedShapes = DigestTable<Void>()
   private var hits = RecentShapes<BlockScan.Hit>()
   private var testClusters = SuccessiveClusters()
   /// Whether a lab's test has passed; the next one starts its servers before it prints its name.
@@ -185,15 +185,16 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     for line in statements(in: bytes) {
       var match = logs.rules.match(line)
       logs.habits.apply(to: &match)
-      var record = Record(line: line, rule: match?.rule)
-      tally.note(line, readBy: match?.rule, at: lineOfFile)
-      noteUnreadValue(of: line, readBy: match?.rule)
+      let rule = match?.rule
+      var record = Record(line: line, rule: rule)
+      tally.note(line, readBy: rule, at: lineOfFile)
+      noteUnreadValue(of: line, readBy: rule)
       if unreadValues.hidesVote || unreadWords.hidesVote(line) { continue }
-      noteRecord(line, match)
+      if line.record != nil || rule?.isFromFields == true { noteRecord(line, match) }
       if logs.mapping.statedRules != nil {
         tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)
       }
-      if match?.rule.isPart != true,
+      if rule?.isPart != true,
         logs.mapping.partRules.contains(where: { $0.rule.role == .leader && $0.isCut(in: line) })
       {
         tally.unreadElectionLines.add(.truncated, line: lineOfFile)
@@ -223,11 +224,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     tally.unreadElectionLines.add(.unreadField(key: unread.key), line: unread.line)
   }
 
+  /// Notes the fields of a record, or of a line that is read by its fields.
   private mutating func noteRecord(_ line: GuessedLine, _ match: RuleMatch?) {
-    if let match, line.record != nil || match.rule.isFromFields,
-      notedShapes.count < RuleBook.shapeCountMaximum,
-      notedShapes.insert(line.shape.digest).inserted
-    {
+    if let match, notedShapes.count < RuleBook.shapeCountMaximum, notedShapes.insert(line.shape.digest) {
       tally.noteFields(of: line, match)
       if match.rule.events.first?.name == .applied, logs.habits.suggestsCommand {
         tally.unreadRecords.lineWithUnreadCommand = tally.unreadRecords.lineWithUnreadCommand ?? lineOfFile

@@ -10,7 +10,7 @@ struct FieldSteps {
   private let style: LogStyle
   private let parser: RecordParser
   /// Nil for a shape without an object or a record.
-  private var plans: [MessageShape: Plan?] = [:]
+  private var plans = DigestTable<Plan?>()
   private var statedWordings: [MessageShape: LineWording] = [:]
 
   init(style: LogStyle, _ lexicon: Lexicon) {
@@ -30,7 +30,7 @@ struct FieldSteps {
   mutating func step(in line: GuessedLine, after rule: LineRule?, except stated: Set<LinePattern.Kind>)
     -> RuleMatch?
   {
-    guard let plan = plans[line.shape] ?? learnPlan(of: line, after: rule) else { return nil }
+    guard let plan = plans[line.shape.digest] ?? learnPlan(of: line, after: rule) else { return nil }
     if plan.readsMessages {
       let message = PrintedCall(record(of: line), line, plan.wording, style).match
       let isStated = stated.contains { $0.messageType != nil && $0.messageType == message?.messageType }
@@ -45,7 +45,7 @@ struct FieldSteps {
     let mayHaveObject = line.record != nil || line.message.contains { $0.isOpeningBracket }
     guard mayHaveObject, case let record = record(of: line), line.record != nil || record.objects.count > 1
     else {
-      plans[line.shape] = .some(nil)
+      plans.insert(nil, for: line.shape.digest)
       return nil
     }
     var plan = Plan(wording: LineWording(line, record, style))
@@ -59,7 +59,7 @@ struct FieldSteps {
       let isCommitOfCommand = kind == .commit && rule?.events.first?.name == .applied
       if !isRead, isOtherStep != true || kind == .append, !isCommitOfCommand { plan.stepOnLog = kind }
     }
-    plans[line.shape] = plan
+    plans.insert(plan, for: line.shape.digest)
     return plan
   }
 

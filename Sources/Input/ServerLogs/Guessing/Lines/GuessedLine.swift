@@ -29,7 +29,13 @@ final class GuessedLine {
   var values: [String] {
     var values: [String] = []
     values.reserveCapacity(pieces.count)
-    for piece in pieces where piece.text == nil { values.append(piece.value ?? "") }
+    for piece in pieces {
+      switch piece {
+      case .text: break
+      case .list: values.append("")
+      case .number(let value), .word(let value), .name(let value), .command(let value): values.append(value)
+      }
+    }
     return values
   }
 }

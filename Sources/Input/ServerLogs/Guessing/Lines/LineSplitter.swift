@@ -107,7 +107,8 @@ package final class LineSplitter {
 
   /// The statements of a line that is one object, or only fields; any words before them need a field with a message.
   private func statements(ofRecord text: [UInt8]) -> [GuessedLine]? {
-    guard let mark = text.firstIndex(where: { $0.isOne(of: "={") }) else { return nil }
+    let mark = text.span.skipping(from: 0) { !$0.is("=") && !$0.is("{") }
+    guard mark < text.count else { return nil }
     var found: [GuessedLine]?
     let mayBeRecord = recordShapes.value(for: text.span) {
       found = statements(ofRecord: text, mark: mark)

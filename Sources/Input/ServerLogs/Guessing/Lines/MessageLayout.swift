@@ -12,7 +12,9 @@ struct MessageShape: Hashable {
 }
 
 /// Where the values of a message lie, which is the same for each message that differs only in the values of digits.
-struct MessageLayout {
+///
+/// It is a class because each line takes it from a table.
+final class MessageLayout {
   private struct Value {
     let place: Int
     let bytes: Range<Int>
@@ -20,7 +22,7 @@ struct MessageLayout {
 
   let shape: MessageShape
   private let pieces: [MessagePiece]
-  private var values: [Value] = []
+  private let values: [Value]
 
   /// Nil if the pieces omit or alter some bytes, or if other digits would give other pieces.
   init?(_ pieces: [MessagePiece], of message: [UInt8]) {
@@ -29,8 +31,7 @@ struct MessageLayout {
       message[$0].is("x") && message[$0 - 1].isDigit
     }
     guard !mayHaveAddress, pieces.text.utf8.elementsEqual(message) else { return nil }
-    self.pieces = pieces
-    shape = MessageShape(pieces)
+    var values: [Value] = []
     var start = 0
     for (place, piece) in pieces.enumerated() {
       let bytes = start..<start + (piece.text ?? piece.value ?? "").utf8.count
@@ -39,12 +40,15 @@ struct MessageLayout {
       guard piece.value != nil else { return nil }
       values.append(Value(place: place, bytes: bytes))
     }
+    self.values = values
+    self.pieces = pieces
+    shape = MessageShape(pieces)
   }
 
   func pieces(of message: [UInt8]) -> [MessagePiece] {
     var filled = pieces
     for value in values {
-      let text = String(decoding: message[value.bytes], as: UTF8.self)
+      let text = message.span.extracting(value.bytes).decoded
       switch pieces[value.place] {
       case .number: filled[value.place] = .number(text)
       case .command: filled[value.place] = .command(text)

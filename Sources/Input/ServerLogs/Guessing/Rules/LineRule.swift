@@ -31,9 +31,13 @@ struct LineRule: Sendable {
 
   /// The constant that the first event gives to a field.
   func constant(_ field: MappingField) -> UInt64? {
-    guard case .constant(let value)? = events.first?.settings.first(where: { $0.field == field })?.source
-    else { return nil }
-    return value
+    guard !events.isEmpty else { return nil }
+    // Going by the indices avoids a copy of the event and of each setting.
+    for i in events[0].settings.indices where events[0].settings[i].field == field {
+      guard case .constant(let value) = events[0].settings[i].source else { return nil }
+      return value
+    }
+    return nil
   }
 
   /// The role that the line's server takes or has.
@@ -98,6 +102,11 @@ extension MappingField {
   var describesLog: Bool { isIndex || self == .message(.lastLogTerm) || self == .message(.prevLogTerm) }
 
   var isTerm: Bool {
-    [.ownTerm, .state(.currentTerm, .before), .event(.term), .message(.term)].contains(self)
+    switch self {
+    case .state(let field, _): field == .currentTerm
+    case .event(let field): field == .term
+    case .message(let field): field == .term
+    case .time: false
+    }
   }
 }

@@ -5,7 +5,7 @@ struct RuleBook {
 
   private let style: LogStyle
   private let stated: StatedRules?
-  private var known: [MessageShape: LineRule?] = [:]
+  private var known = DigestTable<LineRule?>()
 
   private let parts: [PartRule]
   private let statesFields: Bool
@@ -71,7 +71,7 @@ struct RuleBook {
 
   /// A mapping's rule for the shape outranks the fields, which outrank the wording.
   mutating func match(whole line: GuessedLine) -> RuleMatch? {
-    let rule = if let known = known[line.shape] { known } else { learnRule(of: line) }
+    let rule = if let known = known[line.shape.digest] { known } else { learnRule(of: line) }
     if rule == nil || stated == nil, let step = steps?.step(in: line, after: rule, except: statedKinds) {
       return step
     }
@@ -86,7 +86,7 @@ struct RuleBook {
     let rule =
       stated == nil
       ? LineMeaning(line, style: style).rule?.yielding(to: statedKinds) : stated?.rule(ofShape: line.pieces)
-    known[line.shape] = .some(rule)
+    known.insert(rule, for: line.shape.digest)
     return rule
   }
 }

@@ -1,6 +1,8 @@
 /// Keeps the best `StepSample` of each kind in a log.
 struct StepSampler {
-  private var rankedShapes: Set<Int> = []
+  private var rankedShapes = DigestTable<Void>()
+  /// The kinds whose sample is a checked line, which no other replaces.
+  private var settledKinds: [StepSample.Kind] = []
 
   mutating func consider(
     _ record: GuessingLogReader.Record, at number: Int, _ logs: UnknownLogs,
@@ -8,8 +10,10 @@ struct StepSampler {
   ) {
     let isNew =
       rankedShapes.count < RuleBook.shapeCountMaximum
-      && rankedShapes.insert(record.line.shape.digest).inserted
-    guard isNew || !record.checkedKinds.isEmpty else { return }
+      && rankedShapes.insert(record.line.shape.digest)
+    let unsettled = record.checkedKinds.filter { !settledKinds.contains($0) }
+    guard isNew || !unsettled.isEmpty else { return }
+    settledKinds += unsettled
     for kind in StepSample.Kind.allCases where samples[kind]?.isChecked != true {
       if record.checkedKinds.contains(kind) {
         samples[kind] = StepSample(checked: LikelyStep.excerpt(of: record.line, kind), line: number)

@@ -24,7 +24,7 @@ struct UnreadVotes {
     let earlierCandidate: String?
   }
 
-  private var layouts: [Int: Layout?] = [:]
+  private var layouts = DigestTable<Layout?>()
   private var votes: [Voter: Vote] = [:]
 
   mutating func endCluster() { votes = [:] }
@@ -61,7 +61,7 @@ struct UnreadVotes {
     guard layouts.count < RuleBook.shapeCountMaximum else { return nil }
     let isRead = rule?.slots.contains(.field(.state(.votedFor, .after))) == true
     let layout = isRead ? nil : Self.newLayout(of: line, style)
-    layouts[line.shape.digest] = .some(layout)
+    layouts.insert(layout, for: line.shape.digest)
     return layout
   }
 

@@ -2,7 +2,7 @@
 struct UnreadWords {
   private static let wordCountMaximum = 40
 
-  private var shapes: Set<Int> = []
+  private var shapes = DigestTable<Void>()
   private var shapesWithUnreadVote: Set<Int> = []
   /// The meaning of the value that is left out of each outline.
   private var read: [Int: FieldMeaning] = [:]
@@ -14,7 +14,7 @@ struct UnreadWords {
     key: String, line: Int
   )? {
     guard line.record == nil, shapes.count < RuleBook.shapeCountMaximum,
-      shapes.insert(line.shape.digest).inserted
+      shapes.insert(line.shape.digest)
     else { return nil }
     let parts = line.message.prefix(GuessedLine.lengthMaximum).split(whereSeparator: { $0.isOne(of: " =:,;") }
     )

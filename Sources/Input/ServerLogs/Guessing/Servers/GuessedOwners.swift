@@ -14,7 +14,7 @@ final class GuessedOwners {
   private let names: ServerAliases
   private let path: String
   private var serverOfFile: ServerID?
-  private var printedNames: [String: PrintedName] = [:]
+  private var printedNames = DigestTable<PrintedName>()
 
   private var symbols: TraceSymbols { names.symbols }
 
@@ -61,13 +61,14 @@ final class GuessedOwners {
   private func name(_ value: String) -> String { printedName(value).canonical }
 
   private func printedName(_ text: String) -> PrintedName {
-    if let known = printedNames[text] { return known }
-    if printedNames.count == RuleBook.shapeCountMaximum { printedNames = [:] }
+    let digest = Int(truncatingIfNeeded: PayloadHash(of: text.utf8.span).rawValue)
+    if let known = printedNames[digest] { return known }
+    if printedNames.count == RuleBook.shapeCountMaximum { printedNames.removeAll() }
     let canonical = logs.directory.name(text, logs.style)
     let isNegative = logs.style.prefix.count == 1 && text == logs.style.prefix + "-1"
     let isUnusedZero = text == "0" && !logs.directory.names.contains(canonical)
     let name = PrintedName(canonical: canonical, meansNobody: isNegative || isUnusedZero || text.meansNobody)
-    printedNames[text] = name
+    printedNames.insert(name, for: digest)
     return name
   }
 
@@ -115,9 +116,9 @@ final class GuessedOwners {
     case .serverOrNobody: return peer(text) ?? FieldKind.nobody
     case .name, .detail: return UInt64(symbols.name(text).rawValue)
     case .digest:
-      symbols.printedCommands.keep(Array(text.utf8).span)
+      symbols.printedCommands.keep(text.utf8.span)
       if Redaction.isActive { Redaction.learn(command: PrintedValue(text: text)) }
-      return symbols.payloadTexts.digest(command: Array(text.utf8).span).rawValue
+      return symbols.payloadTexts.digest(command: text.utf8.span).rawValue
     case .role where Role(word: text) != nil: return Role(word: text).map { UInt64($0.rawValue) }
     default: return kind.words?.first { $0.word == text }?.value
     }
