@@ -8,6 +8,8 @@ import TraceEvidence
 ///
 /// A program may also print at each tick of its timer, even while it is cut off. The steps that it took before the first
 /// election then show how many fit into a timeout, and a server must outlast that.
+///
+/// It takes the `DueSteps` of `ProgressWatch`, where a *place* is a server's index, and hands back `ProgressFailure`s. `StallTests` tests it.
 struct RunEnd {
   /// The steps of a wait that show its value standing still.
   struct Evidence {
@@ -17,6 +19,9 @@ struct RunEnd {
     var last: SourcePosition?
   }
 
+  typealias Waiting = (place: Int, wait: Wait)
+
+  /// The steps that a server may take before it is stuck.
   static let patience = 10
   /// Events without timestamps may all be in flight at once, and each change of leader costs a follower a few steps.
   private static let caution = 3
@@ -37,9 +42,8 @@ struct RunEnd {
     self.test = test
     self.idleSteps = idleSteps
     // A server that is cut off from the start stays in term 0, so the first to leave it is the measure.
-    let ticks = steps.servers.filter { $0.latest != nil && $0.term > .zero }.map {
-      $0.stepsInTermZero + (idleSteps[$0.server]?.countInTermZero ?? 0)
-    }
+    let started = steps.servers.filter { $0.latest != nil && $0.term > .zero }
+    let ticks = started.map { $0.stepsInTermZero + (idleSteps[$0.server]?.countInTermZero ?? 0) }
     stepMinimum = max(Self.patience, Self.caution * (ticks.min() ?? 0))
   }
 
@@ -57,24 +61,28 @@ struct RunEnd {
   /// The first step that is due at all, which is the probable cause of a failed test.
   var probableStalls: [ProgressFailure] {
     var found = hasWorkingLeader ? [] : electionStall.asList
-    // A follower that takes no step may be down, which does not keep a quorum from going on.
-    let copies = waiting(for: .copy).filter { isCurrent($0.wait, at: $0.place) }
-    let liveCopies = copies.filter { evidence(of: $0.wait, at: $0.place).count > 0 }
-    let later = [Wait.Kind.commit, .learn, .apply].map { kind in
-      waiting(for: kind).filter { isCurrent($0.wait, at: $0.place) }
-    }
-    let isCopyFirst = !liveCopies.isEmpty || !hasQuorumWithAllEntries
-    let order = isCopyFirst ? [liveCopies, copies] + later : later + [copies]
-    if found.isEmpty { found = stalls(order.first { !$0.isEmpty } ?? []) }
+    if found.isEmpty { found = stalls(firstDueWaits) }
     for i in found.indices { found[i].isProbable = true }
     return found
+  }
+
+  /// The servers that wait for the earliest stage of replication.
+  private var firstDueWaits: [Waiting] {
+    let copies = stillWaiting(for: .copy)
+    let liveCopies = copies.filter { hasSteps(during: $0.wait, at: $0.place) }
+    if !liveCopies.isEmpty { return liveCopies }
+    // A follower that takes no step may be down, which does not keep a quorum from going on.
+    let later: [Wait.Kind] = [.commit, .learn, .apply]
+    let order = hasQuorumWithAllEntries ? later + [.copy] : [.copy] + later
+    return order.map(stillWaiting).first { !$0.isEmpty } ?? []
   }
 
   // MARK: - Who waits
 
   /// Whether a server runs at the end; a tester may stop all of them as it cleans up.
   private func isRunning(_ place: Int) -> Bool {
-    !servers[place].isDown || servers.allSatisfy { $0.isDown || $0.latest == nil }
+    guard servers[place].isDown else { return true }
+    return servers.allSatisfy { $0.isDown || $0.latest == nil }
   }
 
   /// Whether the tester lets a server talk to the leader; it may cut all links as it cleans up.
@@ -83,20 +91,27 @@ struct RunEnd {
     let own = servers[place].server
     let other = servers[leader].server
     let all = servers.map(\.server)
-    guard all.contains(where: { test.reachesMajority($0, of: all) }) else { return true }
+    let isCleanedUp = !all.contains { test.reachesMajority($0, of: all) }
+    if isCleanedUp { return true }
     if place == leader { return test.reachesMajority(own, of: all) }
     return test.cutLinks.isDisjoint(with: [
       TestNotes.Link(from: own, to: other), TestNotes.Link(from: other, to: own),
     ])
   }
 
-  private func waiting(for kind: Wait.Kind) -> [(place: Int, wait: Wait)] {
+  private func waiting(for kind: Wait.Kind) -> [Waiting] {
     guard !steps.isTooLarge else { return [] }
     return servers.indices.compactMap { place in
       guard let wait = servers[place].wait(kind), isRunning(place) else { return nil }
-      guard kind != .commit || place == steps.leader else { return nil }
-      return kind == .apply || reachesLeader(place) ? (place, wait) : nil
+      // Only the leader commits, and only applying needs no network.
+      if kind == .commit, place != steps.leader { return nil }
+      if kind != .apply, !reachesLeader(place) { return nil }
+      return (place, wait)
     }
+  }
+
+  private func stillWaiting(for kind: Wait.Kind) -> [Waiting] {
+    waiting(for: kind).filter { isCurrent($0.wait, at: $0.place) }
   }
 
   private var hasWorkingLeader: Bool {
@@ -107,8 +122,11 @@ struct RunEnd {
 
   private var hasQuorumWithAllEntries: Bool {
     let followers = servers.indices.count { steps.follows($0) && servers[$0].wait(.copy) == nil }
-    return followers + 1 >= steps.quorum
+    return isQuorum(withFollowers: followers)
   }
+
+  /// The leader counts too.
+  private func isQuorum(withFollowers count: Int) -> Bool { count + 1 >= steps.quorum }
 
   // MARK: - How long
 
@@ -116,24 +134,33 @@ struct RunEnd {
   private func isLogged(_ wait: Wait, at place: Int) -> Bool {
     let logged = place == steps.leader ? steps.loggedByLeaders : steps.loggedByFollowers
     guard logged.contains(wait.kind.value) else { return false }
+    guard wait.kind == .apply else { return true }
     // An entry that no server applies may be a no-op that is kept from the state machine.
     let committed = servers[place].commit ?? .zero
-    return wait.kind != .apply
-      || servers.contains { $0.applied.map { $0 > wait.index && $0 <= committed } ?? false }
+    return servers.compactMap(\.applied).contains { $0 > wait.index && $0 <= committed }
+  }
+
+  /// Whether the server's latest line shows the value for which it waits.
+  private func showsValue(of wait: Wait, at place: Int) -> Bool {
+    servers[place].shown.contains(wait.kind.value)
   }
 
   /// Whether the value is known to stand still when the run ends.
   private func isCurrent(_ wait: Wait, at place: Int) -> Bool {
-    if isLogged(wait, at: place) || evidence(of: wait, at: place).count > 0 { return true }
+    if isLogged(wait, at: place) || hasSteps(during: wait, at: place) { return true }
     // A program that prints only in its handlers shows an entry as applied one step later.
-    return servers[place].shown.contains(wait.kind.value) && (wait.kind != .apply || steps.showsApplying)
+    if wait.kind == .apply, !steps.showsApplying { return false }
+    return showsValue(of: wait, at: place)
   }
+
+  private func hasSteps(during wait: Wait, at place: Int) -> Bool { evidence(of: wait, at: place).count > 0 }
 
   /// - Parameter countsAll: whether to count also the steps that do not show the value.
   func evidence(of wait: Wait, at place: Int, countsAll: Bool = false) -> Evidence {
-    let events = countsAll || isLogged(wait, at: place) ? wait.steps : wait.shownSteps
-    let showsValue = countsAll || servers[place].shown.contains(wait.kind.value)
-    let idle = showsValue ? idleSteps[servers[place].server]?.span { wait.precedes($0) } : nil
+    let countsEveryEvent = countsAll || isLogged(wait, at: place)
+    let events = countsEveryEvent ? wait.steps : wait.shownSteps
+    let countsIdleSteps = countsAll || showsValue(of: wait, at: place)
+    let idle = countsIdleSteps ? idleSteps[servers[place].server]?.span { wait.precedes($0) } : nil
     var stamps = (idle?.ends ?? []).map { Stamp(position: $0, time: Observed($0.time)) }
     if let events { stamps += [events.first, events.last] }
     guard let first = stamps.min(by: { $0.position < $1.position }),
@@ -141,37 +168,44 @@ struct RunEnd {
     else { return Evidence() }
     // Another file may have another clock.
     let begin = wait.since.position.file == last.position.file ? wait.since : first
-    let isTimed = begin.time.isKnown && last.time.isKnown
-    return Evidence(
-      count: (events?.count ?? 0) + (idle?.count ?? 0),
-      length: isTimed ? begin.bounds(to: last).least ?? .zero : nil,
-      last: last.position)
+    var evidence = Evidence(last: last.position)
+    if let events { evidence.count += events.count }
+    if let idle { evidence.count += idle.count }
+    if begin.time.isKnown, last.time.isKnown { evidence.length = begin.bounds(to: last).least ?? .zero }
+    return evidence
   }
 
   private func isLasting(_ evidence: Evidence, minimum: Int) -> Bool {
-    guard let length = evidence.length else {
-      return evidence.count >= minimum * (steps.isPrinted ? 1 : Self.caution)
-    }
-    return evidence.count >= minimum && length >= Thresholds.stall
+    if let length = evidence.length { return evidence.count >= minimum && length >= Thresholds.stall }
+    let factor = steps.isPrinted ? 1 : Self.caution
+    return evidence.count >= minimum * factor
   }
 
   /// Whether a follower has kept exchanging messages with its leader, as far as the trace can tell.
   private func keepsFollowing(_ wait: Wait, at place: Int, factor: Int = 1) -> Bool {
     let evidence = evidence(of: wait, at: place, countsAll: wait.kind == .commit)
-    let replyMinimum = Self.patience * factor * (evidence.length == nil ? Self.caution : 1)
-    return isLasting(evidence, minimum: stepMinimum * factor)
-      && (!steps.showsReplies || wait.replies >= replyMinimum)
+    guard isLasting(evidence, minimum: stepMinimum * factor) else { return false }
+    guard steps.showsReplies else { return true }
+    let caution = evidence.length == nil ? Self.caution : 1
+    return wait.replies >= Self.patience * factor * caution
   }
 
   /// The wait that shows a server stuck; nil if it may only be late.
+  ///
+  /// Here c is stuck at entry 1 if its line appears 12 times, and only late if it appears 3 times:
+  ///
+  ///     node=a term=1 role=leader voted_for=a commit_index=2 last_applied=2 log=[1,1]
+  ///     node=c term=1 role=follower voted_for=a commit_index=1 last_applied=1 log=[1]
   private func lastingWait(_ wait: Wait, at place: Int) -> Wait? {
     switch wait.kind {
     case .copy, .copyFromAnyLeader:
       guard isKnownToFollow(wait, at: place) else { return nil }
       if keepsFollowing(wait, at: place) { return wait }
-      guard let whole = servers[place].wait(.copyFromAnyLeader) else { return nil }
-      let isAlive = evidence(of: wait, at: place).count > 0
-      return isAlive && keepsFollowing(whole, at: place, factor: Self.caution) ? whole : nil
+      // Each change of leader begins a new wait, so a follower that is alive is also judged across them.
+      guard let whole = servers[place].wait(.copyFromAnyLeader), hasSteps(during: wait, at: place) else {
+        return nil
+      }
+      return keepsFollowing(whole, at: place, factor: Self.caution) ? whole : nil
     case .commit: return isCommitOverdue(wait, at: place) ? wait : nil
     case .learn: return keepsFollowing(wait, at: place) ? wait : nil
     case .apply: return isApplyOverdue(wait, at: place) ? wait : nil
@@ -184,8 +218,9 @@ struct RunEnd {
     else {
       return false
     }
-    let isOrdered = own.position.file == other.position.file || own.time.isKnown && other.time.isKnown
-    return isOrdered || wait.index < servers[leader].indexAtChange ?? .zero
+    if own.position.file == other.position.file { return true }
+    if own.time.isKnown, other.time.isKnown { return true }
+    return servers[leader].indexAtChange.isKnownAbove(wait.index)
   }
 
   /// A leader takes a step for each of its followers in one round of heartbeats.
@@ -195,9 +230,10 @@ struct RunEnd {
   var isQuorumMatched: Bool? {
     let followers = servers.indices.filter { $0 != steps.leader && steps.isHolder($0) }
     let matches = followers.compactMap { place in
-      servers[place].progress?.matchIndex.value.map { $0 >= servers[place].lastIndex ?? .zero }
+      servers[place].progress?.matchIndex.value.map { servers[place].lastIndex.mayBeAtMost($0) }
     }
-    return matches.isEmpty ? nil : matches.count { $0 } + 1 >= steps.quorum
+    guard !matches.isEmpty else { return nil }
+    return isQuorum(withFollowers: matches.count { $0 })
   }
 
   /// A leader may have been cut off before the acknowledgements arrived, unless it has them or its followers still hear it.
@@ -205,9 +241,10 @@ struct RunEnd {
     let own = evidence(of: wait, at: place)
     if isQuorumMatched == true, isLasting(own, minimum: stepMinimum * stepsPerRound) { return true }
     let followers = servers.indices.count { other in
-      other != place && servers[other].wait(.commit).map { keepsFollowing($0, at: other) } == true
+      guard other != place, let wait = servers[other].wait(.commit) else { return false }
+      return keepsFollowing(wait, at: other)
     }
-    return isLasting(own, minimum: stepMinimum) && followers + 1 >= steps.quorum
+    return isLasting(own, minimum: stepMinimum) && isQuorum(withFollowers: followers)
   }
 
   /// Applying needs no network, so time alone decides; without timestamps, the lags that the run has repaired are the measure.
@@ -215,19 +252,22 @@ struct RunEnd {
     let evidence = evidence(of: wait, at: place)
     if let length = evidence.length {
       let isStated = wait.shownSteps != nil || steps.isPrinted
-      return length >= Thresholds.step && evidence.count >= (isStated ? Self.statementMinimum : Self.patience)
+      let minimum = isStated ? Self.statementMinimum : Self.patience
+      return length >= Thresholds.step && evidence.count >= minimum
     }
     let factor = servers[place].role == .leader ? stepsPerRound : 1
-    return isLasting(evidence, minimum: stepMinimum * factor) && evidence.count > 2 * steps.longestApplyLag
+    let exceedsRepairedLags = evidence.count > 2 * steps.longestApplyLag
+    return exceedsRepairedLags && isLasting(evidence, minimum: stepMinimum * factor)
   }
 
   /// Whether elections keep failing among servers that reach each other, or all campaign and none has ever won.
   private var hasLastingElections: Bool {
+    guard !steps.isTooLarge else { return false }
     let elections = steps.elections
-    let contested = elections.ledTerm == .zero ? elections.count(contestedBy: steps.quorum) : 0
-    let count = max(elections.count(reaching: steps.quorum), steps.isPrinted ? contested : 0)
-    return !steps.isTooLarge
-      && isLasting(Evidence(count: count, length: elections.lines?.length), minimum: Self.patience)
+    var count = elections.count(reaching: steps.quorum)
+    let hasNeverHadLeader = elections.ledTerm == .zero
+    if steps.isPrinted, hasNeverHadLeader { count = max(count, elections.count(contestedBy: steps.quorum)) }
+    return isLasting(Evidence(count: count, length: elections.lines?.length), minimum: Self.patience)
   }
 }
 
