@@ -2,8 +2,14 @@ package import RaftTraceChecker
 package import TraceFormat
 
 /// The sentences about one incident: what happened, why, which line shows it, and what to do.
+///
+/// It takes an `Incident`, in which the diagnosis has already chosen the cause and the effects, and decides nothing about the cluster.
+/// Reports, diagrams and the viewer all take their sentences from here. `CauseSentence` words a row of `causes.yaml`,
+/// `IncidentClause` joins it to the effect, and `PastIncidentSentences` words an incident that is over.
+/// `ClusterStateTests`, `CauseTests` and `AttemptReportTests` test them.
 package struct IncidentSentences {
-  private static let inferredLinkFaults = ["NetworkPartition", "NotListening"]
+  /// The faults of a link that no error states, because they are inferred from several failed connections.
+  static let inferredLinkFaults = ["NetworkPartition", "NotListening"]
 
   package let incident: Incident
   let words: StatisticsSentences
@@ -20,32 +26,38 @@ package struct IncidentSentences {
 
   /// The cause in whole sentences; nil if the logs show none.
   package var cause: String? {
-    guard let statement = statement(isGuess: incident.isGuess && !incident.isCauseLogged) else { return nil }
+    let isGuess = incident.isGuess && !incident.isCauseLogged
+    guard let statement = statement(isGuess: isGuess) else { return nil }
     if incident.isStray {
       return "\(words.names(incident.culprits)) started without data and began a cluster of its own, "
         + "so \(words.names(incident.reporters)) reject its cluster ID."
     }
+    let circumstance = statement.cause.isEndOfProcess ? votersAlreadyOut : ""
+    let sentences = ["\(statement.opening)\(circumstance)."] + statement.remarks + repetition.asList
+    return sentences.joined(separator: " ")
+  }
+
+  /// " while n3 and n4 were already out", if all other missing voters clearly failed before the culprit; or nothing.
+  private var votersAlreadyOut: String {
     let voters = incident.missingVoters
     let others = voters.filter { !incident.culprits.contains($0.party) }
-    let names = words.names(others.map(\.party))
-    let isOne = Set(others.map(\.party)).count == 1
+    guard !others.isEmpty else { return "" }
     let begin = voters.first { incident.culprits.contains($0.party) }?.fault.during.begin ?? .distantPast
-    var sentences = [statement.opening + "."] + statement.remarks + repetition.asList
-    if statement.cause.isEndOfProcess, !others.isEmpty,
-      others.allSatisfy({
-        $0.fault.during.begin + ($0.fault.kind == .down ? Thresholds.step : Thresholds.staleReport) < begin
-      })
-    {
-      sentences[0] = "\(statement.opening) while \(names) \(isOne ? "was" : "were") already out."
+    let failedEarlier = others.allSatisfy { other in
+      let uncertainty = other.fault.kind == .down ? Thresholds.step : Thresholds.staleReport
+      return other.fault.during.begin + uncertainty < begin
     }
-    return sentences.joined(separator: " ")
+    guard failedEarlier else { return "" }
+    let parties = others.map(\.party)
+    return
+      " while \(words.names(parties)) \(Grammar.form(for: Set(parties).count, "was", "were")) already out"
   }
 
   /// What `cause` adds to `state`; nil unless its first sentence is the state, and more follow.
   var remarksOnState: String? {
-    guard let statement = statement(isGuess: false), effect == nil || isToldByCause, !incident.isStray else {
-      return nil
-    }
+    guard let statement = statement(isGuess: false), !incident.isStray else { return nil }
+    let isCauseTheState = effect == nil || incident.isEffectStatedByCause
+    guard isCauseTheState else { return nil }
     return String(joining: statement.remarks + repetition.asList)
   }
 
@@ -55,20 +67,19 @@ package struct IncidentSentences {
   package static func reason(_ cause: Cause, isGuess: Bool, _ words: StatisticsSentences) -> String {
     // How a connection failed is logged, even if its effect is a guess.
     let isLogged = cause.effect.isNetworkFailure && !inferredLinkFaults.contains(cause.name)
-    return (isGuess && !isLogged ? "probably " : "") + words.escaped(cause.summary)
+    return Grammar.probably(if: isGuess && !isLogged) + words.escaped(cause.summary)
   }
 
-  private func statement(isGuess: Bool) -> CauseSentence? {
-    incident.cause.map { cause in
-      let own = problems.first { $0.cause == cause }
-      return CauseSentence(
-        cause: cause, subjects: incident.culprits, reporters: incident.reporters, address: incident.address,
-        isCurrent: incident.isOngoing && (own?.status ?? .ongoing) == .ongoing, isGuess: isGuess, words: words
-      )
-    }
+  /// The cause's row of the table, filled in; nil if the logs show no cause.
+  func statement(isGuess: Bool) -> CauseSentence? {
+    guard let cause = incident.cause else { return nil }
+    let isErrorOngoing = (incident.problems.first { $0.cause == cause }?.status).mayEqual(.ongoing)
+    return CauseSentence(
+      cause: cause, subjects: incident.culprits, reporters: incident.reporters, address: incident.address,
+      isCurrent: incident.isOngoing && isErrorOngoing, isGuess: isGuess, words: words)
   }
 
-  /// "It" is the culprit, which the sentence before this one has named.
+  /// The failed starts that go on; "It" is the culprit, which the sentence before this one has named.
   private var repetition: String? {
     guard incident.isOngoing, incident.failedStarts > 1 else { return nil }
     let times = words.times(incident.failedStarts)
@@ -76,20 +87,18 @@ package struct IncidentSentences {
     return "\(who) \(times) in a row, so a restart alone has not helped."
   }
 
-  /// The failed starts of an incident that is over, with the server's own words unless the cause gives the reason.
-  private var pastFailures: String? {
-    guard incident.failedStarts > 0 else { return nil }
-    let times = words.times(incident.failedStarts)
-    let who = incident.culprits.count == 1 ? "It failed to start" : "Each failed to start at least"
-    let quotation =
-      incident.cause?.role == .operation ? problems.first(where: \.isFatal)?.quotation(words) : nil
-    return "\(who) \(times)\(quotation.map { ": \($0)" } ?? ".")"
-  }
-
   // MARK: - The effect with its cause
 
   /// The effect and the cause in one sentence.
   package var summary: String { clause(startsSentence: true) + "." }
+
+  /// The effect and the cause without a full stop.
+  func clause(startsSentence: Bool = false) -> String {
+    IncidentClause(says: self, startsSentence: startsSentence).text
+  }
+
+  /// An incident that is over, and then the change of leader that it led to.
+  var past: [String] { PastIncidentSentences(says: self).sentences }
 
   /// The incident as part of a cluster's state.
   var state: String {
@@ -101,155 +110,54 @@ package struct IncidentSentences {
 
   /// Whether `state` says all that `cause` does.
   var stateIncludesCause: Bool {
-    guard let statement = statement(isGuess: false), statement.remarks.isEmpty, repetition == nil,
-      !incident.isStray, incident.impact != .split, !incident.isAboutLostWrites
-    else { return false }
+    guard let statement = statement(isGuess: false) else { return false }
+    guard statement.remarks.isEmpty, repetition == nil else { return false }
+    // These have sentences of their own for their state.
+    guard !incident.isStray, incident.impact != .split, !incident.isAboutLostWrites else { return false }
     let missing = incident.missingVoters.map(\.party).uniqued
     let namesOnlyVoters = missing.count > 1 && !missing.allSatisfy(incident.culprits.contains)
-    let isParaphrased = isProbablyKilled || incident.restatesEffect && incident.impact == .cannotJoin
-    return !namesOnlyVoters && !isParaphrased
-  }
-
-  /// An incident that is over, and then the change of leader that it led to.
-  var past: [String] {
-    let alone = incident.statedTimeAlone.map { "\(words.names(incident.victims)) had no leader for \($0)." }
-    var sentences = course
-    sentences.insert(contentsOf: pastFailures.asList, at: 1)
-    return sentences + alone.map(\.asSentenceStart).asList
-  }
-
-  private var course: [String] {
-    if let shortage = incident.evidence.all(ClusterHistory.VoterShortage.self).first {
-      let reason = statement(isGuess: false)?.clause() ?? "\(words.names(shortage.down)) were down"
-      let because = incident.isGuess && !shortage.isGuess ? "probably because" : "because"
-      return [
-        "The cluster \(shortage.isGuess ? "probably " : "")had no quorum for at least "
-          + "\(DurationWords.whole(shortage.least)), \(because) \(reason)."
-      ]
-    }
-    let end = incident.evidence.all(Failover.self).first?.end
-    let successor = end.flatMap { $0.successor?.leader == $0.server ? nil : $0.successor?.leader }
-    let takeover = successor.map { "\(words.name($0)) took over" }
-    let sequel = takeover.map { "\($0)." }.asList
-    let isOnlyRestart =
-      incident.impact == .down && incident.cause == nil && incident.isEndShown && !incident.isEffectGuess
-      && length == nil
-    if isOnlyRestart { return ["\(words.names(incident.victims)) restarted."] + sequel }
-    guard let statement = statement(isGuess: incident.isGuess || incident.isEffectGuess),
-      statement.beginsWithSubject, Set(incident.victims) == Set(incident.culprits)
-    else { return [summary] + sequel }
-    let isOne = incident.victims.count == 1
-    switch (incident.impact, takeover) {
-    case (.down, _) where statement.cause.isEndOfProcess:
-      guard let length else { return [statement.opening + (takeover.map { ", and \($0)." } ?? ".")] }
-      return ["\(statement.opening), and \(isOne ? "was" : "were") down for \(length)."] + sequel
-    case (.leaderChange, let takeover?) where incident.effects.count == 1:
-      let stall = end?.stall.flatMap {
-        statement.cause == Cause.paused ? " for \(DurationWords.rough($0))" : nil
-      }
-      return ["\(statement.opening)\(stall ?? ""), and \(takeover)."]
-    case (.cutOff, let takeover?) where isToldByCause:
-      return ["\(clause(startsSentence: true)), and \(takeover)."]
-    default: return [summary] + sequel
-    }
+    guard !namesOnlyVoters, !incident.isProbablyKilled else { return false }
+    let isParaphrased = incident.restatesEffect && incident.impact == .cannotJoin
+    return !isParaphrased
   }
 
   /// What happened to the cluster, as a clause; nil if the logs show no effect.
   var effect: String? {
     if let effectOnData { return effectOnData }
     let effects = incident.effects
-    let victims = incident.victims
-    guard let claim = effects.first(where: { $0.isGuess == incident.isEffectGuess }) ?? effects.first else {
-      return nil
-    }
-    if claim.kind == .leadershipEnded {
-      if case .silent? = (claim.fact as? ClusterHistory.LeadershipEnd)?.reason, incident.cause == nil {
-        return "\(words.names(victims)) lost leadership, probably because its heartbeats stopped arriving"
-      }
-      let deed = incident.cause?.name == "FollowersSilentAtOnce" ? "stepped down" : "lost leadership"
-      return "\(words.names(victims)) \(deed)"
-    }
-    if claim.kind == .noQuorum {
-      return "the cluster \(claim.isGuess ? "probably " : "")\(incident.isOngoing ? "has" : "had") no quorum"
-    }
-    return claim.tense(isCurrent: incident.isOngoing, others: effects.flatMap(\.says.others).uniqued)
-      .clause(words, about: victims.isEmpty ? nil : victims) + (length.map { " for \($0)" } ?? "")
-  }
-
-  /// The effect and the cause without a full stop.
-  func clause(startsSentence: Bool = false) -> String {
-    guard let effect = startsSentence ? effect?.asSentenceStart : effect else {
-      return statement(isGuess: incident.isGuess).map { startsSentence ? $0.opening : $0.clause() }
-        ?? "\(words.names(incident.reporters)) logged errors"
-    }
-    let isGuess =
-      incident.isGuess && (!incident.isEffectGuess || incident.effects.first?.kind == .leadershipEnded)
-    guard var statement = statement(isGuess: false), !incident.restatesEffect else { return effect }
-    if isProbablyKilled { return "\(effect) after a crash or a kill" }
-    let isAboutCluster = [.noLeader, .noQuorum, .refusesWrites].contains(incident.effects.first?.kind)
-    let named = isAboutCluster ? [] : incident.victims
-    let because = isGuess ? "probably because" : "because"
-    let missing = words.missingVoters(of: incident)
-    if missing.count > 1, !missing.allSatisfy(incident.culprits.contains) {
-      // A failed link does not show which of its ends is out.
-      guard let caller = incident.missingVoters.first(where: { $0.fault.kind == .cutOff })?.fault.subject,
-        !missing.contains(caller)
-      else { return "\(effect), \(because) \(words.names(missing)) are out" }
-      return
-        "\(effect), \(because) \(named == [caller] ? "it" : words.name(caller)) cannot reach \(words.names(missing))"
-    }
-    if isToldByCause {
-      // A logged fault is certain, but that it still lasts may be a guess.
-      statement.isGuess =
-        incident.isCauseLogged
-        ? incident.isEffectGuess && statement.isCurrent && !statement.cause.isPermanent
-        : incident.isGuess || incident.isEffectGuess
-      let period = incident.impact == .cutOff ? length.map { " for \($0)" } : nil
-      return (startsSentence ? statement.opening : statement.clause()) + (period ?? "")
-    }
-    // A symptom or a failed connection shows the effect, and does not explain it.
-    let isSign =
-      incident.isVague || statement.cause == Cause.silentFormerLeader
-      || statement.cause.effect.isNetworkFailure && [.down, .cutOff].contains(incident.impact)
-    if isSign {
-      statement.isGuess = isGuess && !incident.isCauseLogged
-      return "\(effect): \(statement.clause(after: named))"
-    }
-    return "\(effect), \(because) \(statement.clause(after: named))"
-  }
-
-  private var isProbablyKilled: Bool {
-    incident.isOngoing && incident.impact == .down && incident.cause == Cause.killed && incident.isEffectGuess
-  }
-
-  /// Whether the cause says all that the effect would.
-  private var isToldByCause: Bool {
-    guard let cause = incident.cause else { return false }
-    let isOwn = Set(incident.victims) == Set(incident.culprits)
-    switch incident.impact {
-    case .failing:
-      return cause.name == "RaftStopped" || isOwn && !incident.effects.contains { $0.fact is ServerNote }
-    case .lostState: return isOwn && cause.name == "EmptyDataDirectory"
-    case .down: return isOwn && cause.name == "SealedOnRequest"
-    case .cutOff:
-      let namesBothEnds = ["{subject}", "{reporter}"].allSatisfy { cause.says.contains($0) }
-      return isOwn ? Self.inferredLinkFaults.contains(cause.name) : namesBothEnds && incident.isCauseLogged
-    default: return false
+    let main = effects.first { $0.isGuess == incident.isEffectGuess } ?? effects.first
+    guard let main else { return nil }
+    switch main.kind {
+    case .leadershipEnded: return lossOfLeadership(main)
+    case .noQuorum:
+      let has = incident.isOngoing ? "has" : "had"
+      return "the cluster \(Grammar.probably(if: main.isGuess))\(has) no quorum"
+    default:
+      let claim = main.tense(isCurrent: incident.isOngoing, others: effects.flatMap(\.says.others).uniqued)
+      let clause = claim.clause(words, about: incident.victims.isEmpty ? nil : incident.victims)
+      guard let length = incident.statedLength else { return clause }
+      return "\(clause) for \(length)"
     }
   }
 
-  private var length: String? { incident.statedLength }
+  private func lossOfLeadership(_ claim: Claim) -> String {
+    let leader = words.names(incident.victims)
+    if case .silent? = (claim.fact as? ClusterHistory.LeadershipEnd)?.reason, incident.cause == nil {
+      return "\(leader) lost leadership, probably because its heartbeats stopped arriving"
+    }
+    if incident.cause?.name == "FollowersSilentAtOnce" { return "\(leader) stepped down" }
+    return "\(leader) lost leadership"
+  }
 
   // MARK: - The line
 
-  private var problems: [Problem] { incident.evidence.all(Problem.self) }
-
   /// The line to cite for the incident.
   package var line: SourcePosition? {
+    if let decidingLine { return decidingLine.position }
     // The evidence may begin with an earlier campaign of the leader.
     let isOnlyFailover = incident.impact == .leaderChange && incident.cause == nil
-    let failover = isOnlyFailover ? incident.evidence.all(Failover.self).first?.mainLine : nil
-    return decidingLine?.position ?? failover ?? incident.start
+    if isOnlyFailover, let line = incident.evidence.all(Failover.self).first?.mainLine { return line }
+    return incident.start
   }
 
   /// The quoted message that ended the process or names the cause; nil if the cause follows from events alone.
@@ -257,19 +165,24 @@ package struct IncidentSentences {
     if let beginning = incident.evidence.all(LifetimeBeginning.self).first, let line = beginning.mainLine {
       return (line, words.sentence(beginning), false)
     }
-    let own = problems.filter { $0.cause == incident.cause && $0.cause != nil }
-    if let problem = (own + problems).first(where: { $0.level == .fatal }) ?? own.first {
-      var text = problem.quotation(words)
-      if let reason = own.first, problem.cause != reason.cause {
-        text += " See also \(words.sentences.location(reason.lines[0])): \(reason.quotation(words))"
-      } else if let longest = problem.longest, problem.count > 1, problem.cause?.effect == .slows {
-        text += " (\(words.count(problem.count, "line")), up to \(words.duration(longest)))"
-      }
+    let problems = incident.problems
+    let ofCause = problems.filter { $0.cause != nil && $0.cause == incident.cause }
+    let fatal = (ofCause + problems).first { $0.level == .fatal }
+    if let problem = fatal ?? ofCause.first {
+      let text = problem.quotation(words) + remark(on: problem, errorOfCause: ofCause.first)
       return (problem.lines[0], text, problem.level == .fatal)
     }
-    return incident.evidence.all(LoggedExit.self).first.map {
-      ($0.exit.position, "“\(words.quotation($0.exit.text))”", $0.exit.manner != .stopped)
+    guard let exit = incident.evidence.all(LoggedExit.self).first?.exit else { return nil }
+    return (exit.position, "“\(words.quotation(exit.text))”", exit.manner != .stopped)
+  }
+
+  /// What follows a quoted error: the line that names the cause if this one does not, or how slow an operation became.
+  private func remark(on quoted: Problem, errorOfCause: Problem?) -> String {
+    if let other = errorOfCause, quoted.cause != other.cause {
+      return " See also \(words.sentences.location(other.lines[0])): \(other.quotation(words))"
     }
+    guard quoted.cause?.effect == .slows, quoted.count > 1, let longest = quoted.longest else { return "" }
+    return " (\(words.count(quoted.count, "line")), up to \(words.duration(longest)))"
   }
 }
 
@@ -277,24 +190,57 @@ extension Incident {
   /// How long an incident that is over lasted: "about 6 s" if the logs show both of its ends closely enough.
   package var statedLength: String? {
     guard let least = atLeast, least >= .seconds(1), statedTimeAlone == nil else { return nil }
-    let most = interval.length
-    return isEndShown && most - least <= max(least / 4, .seconds(1))
-      ? DurationWords.about(least) : "at least \(DurationWords.whole(least))"
+    let tolerance = max(least / 4, .seconds(1))
+    guard isEndShown, interval.length - least <= tolerance else {
+      return "at least \(DurationWords.whole(least))"
+    }
+    return DurationWords.about(least)
   }
 
   /// How long its victim had no leader; nil unless the errors about the link cover only a small part of that.
-  fileprivate var statedTimeAlone: String? {
+  var statedTimeAlone: String? {
     guard let timeAlone, timeAlone > (atLeast ?? .zero) * 2 else { return nil }
     return DurationWords.about(timeAlone)
   }
 
   /// What to put before the cause's sentence.
   package var label: String {
-    isVague && cause != nil ? "Symptom" : isGuess && isCauseLogged ? "Probable cause" : "Cause"
+    if isVague, cause != nil { return "Symptom" }
+    if isGuess, isCauseLogged { return "Probable cause" }
+    return "Cause"
   }
 
+  /// The logged errors among its evidence.
+  var problems: [Problem] { evidence.all(Problem.self) }
+
   /// Whether an error states the cause, so that a doubt is only about what it explains.
-  fileprivate var isCauseLogged: Bool { evidence.all(Problem.self).contains { $0.cause == cause } }
+  var isCauseLogged: Bool { problems.contains { $0.cause == cause } }
+
+  /// Whether the servers that suffer are those that have the cause.
+  var hitsOnlyCulprits: Bool { Set(victims) == Set(culprits) }
+
+  /// Whether a server seems to be down, and only the absence of a shutdown message suggests why.
+  var isProbablyKilled: Bool {
+    guard isOngoing, impact == .down else { return false }
+    return cause == Cause.killed && isEffectGuess
+  }
+
+  /// Whether the cause's sentence says all that the effect's would.
+  var isEffectStatedByCause: Bool {
+    guard let cause else { return false }
+    switch impact {
+    case .failing:
+      if cause.name == "RaftStopped" { return true }
+      return hitsOnlyCulprits && !effects.contains { $0.fact is ServerNote }
+    case .lostState: return hitsOnlyCulprits && cause.name == "EmptyDataDirectory"
+    case .down: return hitsOnlyCulprits && cause.name == "SealedOnRequest"
+    case .cutOff:
+      if hitsOnlyCulprits { return IncidentSentences.inferredLinkFaults.contains(cause.name) }
+      let namesBothEnds = ["{subject}", "{reporter}"].allSatisfy { cause.says.contains($0) }
+      return namesBothEnds && isCauseLogged
+    default: return false
+    }
+  }
 
   package func effect(_ words: StatisticsSentences) -> String? { IncidentSentences(self, words).effect }
 
@@ -304,19 +250,4 @@ extension Incident {
   package func explanation(_ words: StatisticsSentences) -> String? { IncidentSentences(self, words).cause }
 
   func worded(_ words: StatisticsSentences) -> String { explanation(words) ?? "The logs show no cause." }
-}
-
-extension DurationWords {
-  /// A duration in one unit, rounded to the nearest: `about 6 s`, `about 25 min`.
-  package static func about(_ duration: Duration) -> String { "about \(whole(duration, isNearest: true))" }
-
-  /// A duration in the largest unit of which it has two, rounded down unless `isNearest`.
-  package static func whole(_ duration: Duration, isNearest: Bool = false) -> String {
-    let units: [(length: Duration, name: String)] = [
-      (.day, "days"), (.seconds(3600), "h"), (.seconds(60), "min"), (.seconds(1), "s"),
-    ]
-    guard let unit = units.first(where: { duration >= $0.length * 2 }) else { return rough(duration) }
-    let halves = duration.nanoseconds / (unit.length / 2).nanoseconds
-    return "\((halves + (isNearest ? 1 : 0)) / 2) \(unit.name)"
-  }
 }

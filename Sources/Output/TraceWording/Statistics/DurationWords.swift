@@ -76,4 +76,17 @@ package enum DurationWords {
     while fraction.last == "0" { fraction.removeLast() }
     return "\(number / scale)" + (fraction.isEmpty ? "" : ".\(fraction)")
   }
+
+  /// A duration in one unit, rounded to the nearest: `about 6 s`, `about 25 min`.
+  package static func about(_ duration: Duration) -> String { "about \(whole(duration, isNearest: true))" }
+
+  /// A duration in the largest unit of which it has two, rounded down unless `isNearest`.
+  package static func whole(_ duration: Duration, isNearest: Bool = false) -> String {
+    let units: [(length: Duration, name: String)] = [
+      (.day, "days"), (.seconds(3600), "h"), (.seconds(60), "min"), (.seconds(1), "s"),
+    ]
+    guard let unit = units.first(where: { duration >= $0.length * 2 }) else { return rough(duration) }
+    let halves = duration.nanoseconds / (unit.length / 2).nanoseconds
+    return "\((halves + (isNearest ? 1 : 0)) / 2) \(unit.name)"
+  }
 }
