@@ -78,9 +78,7 @@ public struct StatisticsCollector {
   private mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
     let configuration = recorder.follow(event, dialect)
     missingEntries[event.group, default: MissingEntries()].consider(event)
-    if ProgressWatch.begins(with: event, dialect, symbols)
-      || !progress.isEmpty && progress[event.group] != nil
-    {
+    if ProgressWatch.begins(with: event, dialect, symbols) || progress.keys.contains(event.group) {
       progress[event.group, default: ProgressWatch()].consider(event, configuration, dialect, symbols)
     }
   }

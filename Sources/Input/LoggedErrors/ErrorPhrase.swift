@@ -24,7 +24,7 @@ struct ErrorPhrase: Sendable {
     self.sources = sources
     beginsWord = text.utf8.first?.isWordByte == true
     endsWord = text.utf8.last?.isWordByte == true && !isStem
-    isOneWord = !text.contains(" ")
+    isOneWord = !text.includes(" ")
   }
 
   /// Whether a program can log it; any can if it is unknown.

@@ -8,9 +8,11 @@ package struct LoggedVersion: Sendable {
 
   /// Finds the first word of three numbers, which may begin with a v; an address has four.
   package init?(in message: some Collection<UInt8>, at line: ErrorGroup.Line) {
-    let words = String(decoding: message, as: UTF8.self).split { !$0.isLetter && !$0.isNumber && $0 != "." }
-    let candidates = words.lazy.map {
-      $0.dropFirst($0.first == "v" ? 1 : 0).split(separator: ".").map { Int($0) }
+    let dot = UInt8(ascii: ".")
+    let words = message.split { !$0.isLetter && !$0.isDigit && $0 != dot }
+    let candidates = words.lazy.filter { $0.contains(dot) }.map { word in
+      let numbers = word.dropFirst(word.first == UInt8(ascii: "v") ? 1 : 0).split(separator: dot)
+      return numbers.map { Int(String(decoding: $0, as: UTF8.self)) }
     }
     guard let found = candidates.first(where: { $0.count == 3 && !$0.contains(nil) }) else { return nil }
     numbers = found.compactMap { $0 }

@@ -26,7 +26,7 @@ extension MappingNode {
   func sentence() throws(MappingError) -> String {
     let text = try textOfLine()
     guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
-    guard !Cause.fill(text, subject: "", reporter: "", address: nil).contains("{") else {
+    guard !Cause.fill(text, subject: "", reporter: "", address: nil).includes("{") else {
       throw error(
         found: "an unknown placeholder in \"\(text)\"", expected: Cause.placeholders.joined(separator: ", "))
     }

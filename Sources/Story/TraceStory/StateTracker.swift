@@ -48,7 +48,7 @@ package struct StateTracker {
 
   /// Whether the event starts the first process that the history knows of its server.
   package func isFirstStart(_ event: TraceEvent) -> Bool {
-    event.kind == .start && firstStarts.contains(event.position)
+    event.name == .start && firstStarts.contains(event.position)
   }
 
   /// Whether a message has added to a log.

@@ -10,7 +10,7 @@ struct PromisedVoters {
     guard symbols.run.declaresEveryStep, let configuration = symbols.run.declaredConfigurations[event.group]
     else { return nil }
     if QuorumRecord.Report(event) != nil { groupsWithConfiguration.insert(event.group) }
-    let needsVoters = event.isStart || event.kind.name == .roleChanged || event.kind.name == .committed
+    let needsVoters = event.isStart || event.name == .roleChanged || event.name == .committed
     guard needsVoters || !event.observation.isEmpty, !groupsWithConfiguration.contains(event.group) else {
       return nil
     }

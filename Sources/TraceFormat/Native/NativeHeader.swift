@@ -31,7 +31,7 @@ struct NativeHeader: Hashable {
     var scanner = NativeScanner()
     var seen: KeySet<HeaderKey> = []
     try scanner.enterObject(line)
-    while let key = try scanner.nextKey(HeaderKey.vocabulary, seen: &seen, line) {
+    while let key = try scanner.nextKey(NativeVocabularies.headerKeys, seen: &seen, line) {
       switch key {
       case .format, .version: try scanner.skipValue(line)
       case .dialect: dialect = try Self.dialect(&scanner, line)
@@ -118,7 +118,7 @@ struct NativeHeader: Hashable {
     var dialect = SourceDialect.undeclared
     var seen: KeySet<DialectKey> = []
     try scanner.enterObject(line)
-    while let key = try scanner.nextKey(DialectKey.vocabulary, seen: &seen, line) {
+    while let key = try scanner.nextKey(NativeVocabularies.dialectKeys, seen: &seen, line) {
       switch key {
       case .durability: dialect.durability = try scanner.word(of: Self.durabilities, line)
       case .configurationUse: dialect.configurationUse = try scanner.word(of: Self.configurationUses, line)

@@ -24,13 +24,13 @@ struct NativeRuns {
   mutating func place(_ event: inout TraceEvent, _ symbols: TraceSymbols) -> Bool {
     firstServer = firstServer ?? event.server
     if event.server != firstServer { hasSeveralServers = true }
-    let isStart = event.kind.name == .start
+    let isStart = event.name == .start
     if isStart { started.insert(event.server) }
     guard number > 1 else { return true }
     let group = groups[event.group] ?? group(succeeding: event.group, symbols)
     groups[event.group] = group
     event.group = group
-    return event.kind.name == .serverNamed || unstarted.remove(event.server) == nil || isStart
+    return event.name == .serverNamed || unstarted.remove(event.server) == nil || isStart
   }
 
   private func group(succeeding first: GroupID, _ symbols: TraceSymbols) -> GroupID {

@@ -104,7 +104,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   /// Counts the event that was just appended, and takes the display name that it may give.
   private mutating func acceptLast(of events: [TraceEvent]) {
     let last = events.count - 1
-    if case .serverNamed(let name) = events[last].kind {
+    if events[last].name == .serverNamed, case .serverNamed(let name) = events[last].kind {
       symbols.setDisplayName(name, of: events[last].server)
     }
     tally.events += 1

@@ -103,7 +103,7 @@ public struct NativeTraceWriter {
 
   mutating func writeObject(of event: TraceEvent) {
     json.beginObject()
-    json.member("event", verbatim: event.kind.name.rawValue)
+    json.member("event", verbatim: event.name.rawValue)
     write("server", event.server)
     // A reader derives the lifetimes again, but cannot derive a cluster ID.
     let group = symbols.loggedGroup(of: event.group)

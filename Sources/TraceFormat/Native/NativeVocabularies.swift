@@ -1,6 +1,8 @@
 /// The vocabularies of the native format, each built on first use.
 enum NativeVocabularies {
   static let eventKeys = EventKey.vocabulary
+  static let headerKeys = HeaderKey.vocabulary
+  static let dialectKeys = DialectKey.vocabulary
   static let messageKeys = MessageKey.vocabulary
   static let observationKeys = ObservationKey.vocabulary
   static let volatileKeys = VolatileKey.vocabulary

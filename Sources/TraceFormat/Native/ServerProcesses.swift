@@ -16,7 +16,7 @@ struct ServerProcesses {
     guard process != nil || !running.isEmpty else { return true }
     let event = events[events.count - 1]
     let member = Member(group: event.group, server: event.server, file: event.position.file)
-    if event.kind == .start { running[member] = process }
+    if event.name == .start { running[member] = process }
     // An event is rejected only if both it and the server's latest start name a process, and the two differ.
     return process == nil || running[member].mayEqual(process)
   }

@@ -107,7 +107,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   /// Draws the changes that an event makes to its server's role, term and commit index.
   private mutating func follow(_ event: TraceEvent, _ server: inout PerfettoServer, at time: Int64) {
     // Unless the trace is complete, the earlier process may have ended at any moment after its last event.
-    if event.kind == .start { end(&server, at: dialect.isComplete ? time : server.latest) }
+    if event.name == .start { end(&server, at: dialect.isComplete ? time : server.latest) }
     server.state.follow(event, with: &server.log, dialect: dialect, symbols: symbols)
     let state = server.state
     let name = state.role.value?.word ?? (state.isCampaigning ? "campaigning" : nil)

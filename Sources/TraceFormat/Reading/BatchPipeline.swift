@@ -109,10 +109,7 @@ extension TraceInput {
       var hasClients = false
       for i in events.indices {
         events[i].position.time = events[i].time.value
-        switch events[i].kind {
-        case .clientCalled, .clientReturned: hasClients = true
-        default: break
-        }
+        if events[i].name == .clientCalled || events[i].name == .clientReturned { hasClients = true }
       }
       // Client events are analyzed on this thread, because the reader changes the texts of their values.
       if hasClients { pipeline.drain() }

@@ -32,7 +32,7 @@ struct StateSequence {
     let event = step.event
     if let arrival = step.arrival { update(arrival) }
     update(event)
-    let isFirstStart = event.kind == .start && started.insert(event.server).inserted
+    let isFirstStart = event.name == .start && started.insert(event.server).inserted
     action = isFirstStart ? "Start" : (event.summarizes == .restart ? .start : event.kind).actionInTLA
     server = event.server
     number += 1

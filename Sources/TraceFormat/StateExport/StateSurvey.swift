@@ -52,7 +52,7 @@ public struct StateSurvey {
     let showsNews = server.showsNews(since: earlier)
     if uncertain.isEmpty {
       pending[event.server] = nil
-    } else if dialect.isComplete || event.kind == .start || (showsNews && !event.observation.isEmpty) {
+    } else if dialect.isComplete || event.name == .start || (showsNews && !event.observation.isEmpty) {
       unknown.formUnion(uncertain)
       pending[event.server] = nil
     } else if endsLeadership || (showsNews && event.message == nil) {

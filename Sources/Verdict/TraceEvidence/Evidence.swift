@@ -53,19 +53,24 @@ package struct CandidateLog {
 extension TraceEvent {
   /// The message that was sent or arrived, if the event is about one.
   @inline(__always)
-  package var message: Message? { kind.message }
+  package var message: Message? { messageType == nil ? nil : kind.message }
+
+  /// The term of that message, if it is shown.
+  @inline(never)
+  package var messageTerm: Term? { message?.term.value }
 
   /// Whether the event begins an incarnation of its server.
-  @inlinable
-  package var isStart: Bool {
-    if case .start = kind { return true }
-    return false
-  }
+  @inline(__always)
+  package var isStart: Bool { name == .start }
 
   /// Whether the server becomes leader.
-  package var isElection: Bool {
-    if case .roleChanged(.leader) = kind { return true }
-    return false
+  package var isElection: Bool { newRole == .leader }
+
+  /// The role that the event changes to.
+  @inline(__always)
+  package var newRole: Role? {
+    guard name == .roleChanged, case .roleChanged(let role) = kind else { return nil }
+    return role
   }
 
   /// Whether the event has no line, as is true of a start that is assumed after unreadable lines.
@@ -83,7 +88,7 @@ extension TraceEvent {
   /// The role that the event shows its server to have, in the term that it shows.
   @inline(__always)
   package var shownRole: Role? {
-    if case .roleChanged(let role) = kind, observation.moment == .after { return role }
+    if let newRole, observation.moment == .after { return newRole }
     return observation.role.value
   }
 
@@ -91,10 +96,10 @@ extension TraceEvent {
   @inline(__always)
   package func forEachLeadership(_ body: (Leadership) -> Void) {
     if let leadership = leadershipOfSender { body(leadership) }
-    if case .roleChanged(.leader) = kind, let term = termAfter ?? candidateTerm {
+    if isElection, let term = termAfter ?? candidateTerm {
       body(Leadership(leader: server, term: term, directness: .won))
     }
-    if case .leaderObserved(let leader) = kind, let term = termAfter {
+    if name == .leaderObserved, case .leaderObserved(let leader) = kind, let term = termAfter {
       body(Leadership(leader: leader, term: term, directness: .believed))
     }
     guard let term = observation.currentTerm.value else { return }
@@ -133,7 +138,7 @@ extension TraceEvent {
 
   /// The leadership that a message shows if only a leader sends it.
   private var leadershipOfSender: Leadership? {
-    guard let message, let term = message.term.value, message.body.comesFromLeader else { return nil }
+    guard messageType?.comesFromLeader == true, let message, let term = message.term.value else { return nil }
     return Leadership(
       leader: message.source, term: term, directness: message.source == server ? .acting : .believed)
   }
@@ -166,7 +171,8 @@ extension TraceEvent {
       guard let term = termAfter else { return nil }
       return CandidateLog(candidate: server, term: term, end: observation.logEnd)
     default:
-      guard let message, case .requestVoteRequest(let request) = message.body, let term = message.term.value
+      guard messageType == .requestVoteRequest, let message,
+        case .requestVoteRequest(let request) = message.body, let term = message.term.value
       else {
         return nil
       }
@@ -179,7 +185,7 @@ extension TraceEvent {
   /// The commit index that the line shows its server to have.
   @inline(__always)
   package var shownCommit: LogIndex? {
-    if case .committed(let commit) = kind { return commit.index }
+    if name == .committed, case .committed(let commit) = kind { return commit.index }
     return observation.commitIndex.value
   }
 
@@ -233,6 +239,10 @@ extension Observation {
 }
 
 extension MessageBody {
+  package var comesFromLeader: Bool { type.comesFromLeader }
+}
+
+extension MessageType {
   /// Whether only the leader of the message's term sends it.
   package var comesFromLeader: Bool {
     switch self {

@@ -24,6 +24,8 @@ package struct MissingEntries {
   package init() {}
 
   package mutating func consider(_ event: TraceEvent) {
+    // Of all messages, only a vote request shows a candidate's log.
+    guard event.messageType.mayEqual(.requestVoteRequest) else { return }
     switch event.kind {
     case .start: noteLog(of: event)
     case .voteDecided(let vote):

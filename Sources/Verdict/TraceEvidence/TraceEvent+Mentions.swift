@@ -22,6 +22,7 @@ extension TraceEvent {
   /// Every membership that the line shows.
   package func forEachConfiguration(_ body: (ConfigurationID) -> Void) {
     if let configuration = observation.configuration.value { body(configuration) }
+    guard messageType == nil else { return }
     switch kind {
     case .configurationProposed(let change), .configurationInUse(let change): body(change.configuration)
     default: break

@@ -153,7 +153,7 @@ struct LayerChecker {
     if let vote { _ = judge(vote.event, slot: slot, dialect, input, isEarlierVote: true) }
     let corrected = judge(event, slot: slot, dialect, input)
     // A verdict may rest only on the state that a diagnostic shows.
-    guard let kind = event.kind.name == .troubleReported ? .observed : corrected else {
+    guard let kind = event.name == .troubleReported ? .observed : corrected else {
       return evaluate(event, vote: vote, slot: slot, dialect)
     }
     evaluate(event.with(kind), vote: vote, slot: slot, dialect)

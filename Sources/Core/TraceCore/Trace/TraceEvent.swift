@@ -17,6 +17,10 @@ public struct TraceEvent: Hashable, Sendable {
   public var alwaysLogs = LoggedSteps()
   /// The removed steps that this observation stands for; nil unless it is a summary in an excerpt.
   package var summarizes: RemovedSteps?
+  /// `kind.name`, which is cheaper to test than `kind`, because matching a kind copies its values.
+  package private(set) var name: EventName
+  /// The type of the message that is sent, received, dropped or duplicated; cheap to test, like `name`.
+  package private(set) var messageType: MessageType?
   private var rpcNumber = UInt32.max
   @usableFromInline var content: EventContent
   /// The scope of the event, if lines do not prove that it belongs with the other events of its group.
@@ -33,7 +37,7 @@ public struct TraceEvent: Hashable, Sendable {
 
   public var kind: EventKind {
     @inlinable @inline(__always) get { content.kind }
-    set { content = EventContent(newValue, content.observation, content.extras) }
+    set { setContent(newValue, content.observation, content.extras) }
   }
 
   public var observation: Observation {
@@ -69,7 +73,15 @@ public struct TraceEvent: Hashable, Sendable {
 
   /// Replaces what the event shows at the cost of setting one property.
   package mutating func show(_ kind: EventKind, _ observation: Observation, log: ObservedLog?) {
-    content = EventContent(kind, observation, EventContent.Extras.make(clock: clock, volatileState, log))
+    setContent(kind, observation, EventContent.Extras.make(clock: clock, volatileState, log))
+  }
+
+  private mutating func setContent(
+    _ kind: EventKind, _ observation: Observation, _ extras: EventContent.Extras?
+  ) {
+    name = kind.name
+    messageType = kind.message?.body.type
+    content = EventContent(kind, observation, extras)
   }
 
   private mutating func setExtras(clock: Observed<VectorClock>, _ state: VolatileState?, _ log: ObservedLog?)
@@ -87,6 +99,8 @@ public struct TraceEvent: Hashable, Sendable {
     self.server = server
     self.position = position
     self.time = time
+    name = kind.name
+    messageType = kind.message?.body.type
     content = EventContent(kind, observation, EventContent.Extras.make(clock: clock, nil, nil))
   }
 }

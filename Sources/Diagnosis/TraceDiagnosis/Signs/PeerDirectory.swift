@@ -144,8 +144,9 @@ struct PeerDirectory {
 
   private static func isAboutCluster(_ error: ErrorGroup) -> Bool {
     // The operating system's "reset by peer" is about any connection.
-    let text = Array(error.text.lowercased().utf8).replacing("by peer".utf8, with: [])
-    return clusterWords.contains { text.span.contains(phrase: Array($0.utf8)) }
+    let lowercased = error.text.lowercased()
+    let text = lowercased.includes("by peer") ? lowercased.replacing("by peer", with: "") : lowercased
+    return clusterWords.contains(where: text.includes)
   }
 
   /// Whether an attempt to connect failed at a port that no peer uses, even if a server runs on that host.
@@ -192,8 +193,8 @@ struct PeerDirectory {
 
   /// The host of `https://host:2380` or `rabbit@host`.
   static func host(of name: String) -> String {
-    let rest = name.split { $0 == "/" || $0 == "@" }.last ?? ""
-    return String(rest.prefix { $0 != ":" })
+    let rest = Array(name.utf8).split { $0.isOne(of: "/@") }.last ?? []
+    return String(decoding: rest.prefix { !$0.is(":") }, as: UTF8.self)
   }
 
   /// Whether an address has neither a domain nor a port, so that it may be a peer's ID.

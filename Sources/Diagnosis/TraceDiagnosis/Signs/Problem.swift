@@ -53,7 +53,9 @@ package struct Problem: Hashable, Sendable {
 
   /// The text without the words that contain a digit, so that messages with different numbers compare equal.
   static func form(of text: String) -> String {
-    text.split(separator: " ").filter { !$0.contains(where: \.isNumber) }.joined(separator: " ")
+    let words = Array(text.utf8).split(separator: UInt8(ascii: " "))
+    let kept = words.filter { !$0.contains(where: \.isDigit) }
+    return String(decoding: Array(kept.joined(separator: " ".utf8)), as: UTF8.self)
   }
 
   /// Adds the lines of a problem that began later.

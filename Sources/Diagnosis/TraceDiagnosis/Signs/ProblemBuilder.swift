@@ -157,7 +157,7 @@ struct ProblemBuilder {
   private mutating func readMarks(_ errors: [ErrorGroup]) {
     for error in errors {
       let reporter = directory.reporter(of: error)
-      if error.text.contains("RPC failed to server:") { clients.insert(reporter) }
+      if error.text.includes("RPC failed to server:") { clients.insert(reporter) }
       if error.match?.cause.effect == .closed, let peer = directory.peer(of: error) {
         closings[peer, default: []] += error.bursts.map { mark($0.first, of: reporter) }
       }

@@ -94,8 +94,8 @@ extension ErrorGroup {
   /// The lines of a stack trace have no timestamps either, but they belong to the error above them.
   fileprivate var mayRejectStart: Bool {
     if rejectsSetting { return true }
-    if Self.collectorErrors.contains(where: text.contains) { return false }
     guard first.position.time == nil, first.time != nil else { return false }
+    if Self.collectorErrors.contains(where: text.includes) { return false }
     if level == .routine { return match?.cause.effect == .stops }
     return level == .error && !text.contains("Exception") && !text.hasPrefix("Caused by")
   }

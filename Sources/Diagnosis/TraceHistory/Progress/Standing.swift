@@ -94,7 +94,7 @@ struct Standing {
     latest = stamp
     shown = []
     if state.currentTerm == .known(.zero) { stepsInTermZero += 1 }
-    if isPrinted, case .observed = event.kind, state.currentTerm.isKnown { role = nil }
+    if isPrinted, event.name == .observed, state.currentTerm.isKnown { role = nil }
     if state.moment == .before { observe(state, carriesLog: carriesLog) }
     follow(event.kind, carriesLog: carriesLog)
     if state.moment == .after {

@@ -1,12 +1,13 @@
 import TraceCore
 
 extension ServerTrack {
-  mutating func take(_ observation: Observation, of kind: EventKind, _ stamp: Stamp) {
+  mutating func takeState(of event: TraceEvent, _ stamp: Stamp) {
+    let observation = event.observation
     if observation.role == .known(.leader) { noteLeading(stamp) }
     if case .known(let named) = observation.leader {
-      if named == nil, case .observed = kind, !observation.role.isKnown { denials.addOrBegin(stamp) }
+      if named == nil, event.name == .observed, !observation.role.isKnown { denials.addOrBegin(stamp) }
       // A voter that rejects a request because it has a leader shows only what it believes.
-      let isBelief = if case .voteDecided = kind { true } else { false }
+      let isBelief = [.voteGranted, .voteRefused, .preVoteGranted, .preVoteRefused].contains(event.name)
       note(leader: named, termIsShown: observation.currentTerm.isKnown && !isBelief, isSign: !isBelief, stamp)
     }
     endLog(at: observation.logEnd, stamp)
@@ -80,7 +81,7 @@ extension ServerTrack {
       .leaseHeld, .troubleReported, .observed:
       break
     }
-    if case .messageReceived = event.kind { return }
+    if event.name == .messageReceived { return }
     heard = nil
   }
 
@@ -88,7 +89,7 @@ extension ServerTrack {
   mutating func consider(ofProcess event: TraceEvent) {
     guard !segments.isEmpty else { return }
     // A process may have stopped the group long before it is asked to end, but a second line about the same end adds nothing.
-    if case .stop = event.kind, !segments[segments.count - 1].isUp, process.stopRequest == nil { return }
+    if event.name == .stop, !segments[segments.count - 1].isUp, process.stopRequest == nil { return }
     process.awaitsStart = false
     consider(event)
     guard event.isStart else { return }

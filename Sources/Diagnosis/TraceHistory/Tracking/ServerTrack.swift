@@ -130,12 +130,12 @@ package struct ServerTrack {
     let place = segments.count - 1
     if event.observation.moment == .before {
       enterState(before: event, stamp)
-      take(event.observation, of: event.kind, stamp)
+      takeState(of: event, stamp)
     }
     prepare(for: event, stamp)
     enterState(after: event, stamp)
     apply(event, stamp)
-    if event.observation.moment == .after { take(event.observation, of: event.kind, stamp) }
+    if event.observation.moment == .after { takeState(of: event, stamp) }
     watchTimer(event, stamp)
     process.awaitsStart = false
     if place < segments.count - 1, segments[place].role == .follower,
@@ -302,12 +302,12 @@ package struct ServerTrack {
     let followed = shown.isCampaigning ? nil : shown.leader.value ?? nil
     enter(role: role, term: term, leader: role == .leader ? server : followed, stamp)
     if shown.term.isExact { segments[segments.count - 1].termIsShown = true }
-    let isCampaign = if case .campaignStarted = event.kind { true } else { false }
+    let isCampaign = event.name == .campaignStarted
     if let term, let earlier = before.term, earlier < term, !isCampaign {
       let cause = heard.flatMap { $0.term == term ? $0 : nil }
       add(.termRaised(by: cause?.from, isFromCandidate: cause?.isCandidate ?? false), stamp)
     }
-    if case .roleChanged(let role) = event.kind {
+    if let role = event.newRole {
       add(.role(role), stamp)
     } else if let role, role != before.role, event.reports(role) {
       add(.role(role), stamp)

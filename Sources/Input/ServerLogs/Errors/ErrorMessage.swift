@@ -62,12 +62,12 @@ struct ErrorMessage {
     let topic = Array(String(decoding: line.value(of: messageKey) ?? [], as: UTF8.self).lowercased().utf8)
     for (key, value) in line.pairs where key != messageKey && !value.isEmpty && value[0] != UInt8(ascii: "{")
     {
-      let path = key.lowercased().split(separator: ".").map { String($0.drop { $0 == "@" }) }
+      let path = path(of: key)
       guard let name = path.last, !headerKeys.contains(name), !KeyedLine.timeKeys.contains(key)
       else { continue }
       let field = Array(name.utf8) + [UInt8(ascii: "=")] + value
-      let words = name.split(separator: "-")
-      if words.count > 2, topic.span.contains(phrase: Array(words.suffix(2).joined(separator: " ").utf8)) {
+      let words = name.utf8.split(separator: UInt8(ascii: "-"))
+      if words.count > 2, topic.span.contains(phrase: Array(words.suffix(2).joined(separator: " ".utf8))) {
         mentioned.append(field)
       }
       if name.hasPrefix("local") { continue }
@@ -84,6 +84,12 @@ struct ErrorMessage {
     let text = ([Array(message)] + shown).joined(separator: " ".utf8)
     let rest = others.filter { !shown.contains($0) }.joined(separator: " ".utf8)
     return (cleaned(Array(text)[...]), cleaned(Array(rest)[...]))
+  }
+
+  /// The names in a key such as `attr.@error`, in lowercase and without the `@`.
+  private static func path(of key: String) -> [String] {
+    let names = Array(key.lowercased().utf8).split(separator: UInt8(ascii: "."))
+    return names.map { String(decoding: $0.drop { $0 == UInt8(ascii: "@") }, as: UTF8.self) }
   }
 
   /// Log4j's usual pattern ends with the logger's name, such as ` (org.apache.kafka.raft.KafkaRaftClient)`.

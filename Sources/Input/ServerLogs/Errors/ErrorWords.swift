@@ -121,7 +121,7 @@ enum ErrorWords {
       if isInCertificate || isLabelOfCluster(before) { continue }
       // Skip the local end in `local->remote`, a DNS server (port 53), a wildcard and a source location.
       let isLocalEnd = text[position...].starts(with: "->".utf8)
-      guard !isLocalEnd, port != 53, name != "0.0.0.0", !sourceExtensions.contains(where: name.hasSuffix)
+      guard !isLocalEnd, port != 53, name != "0.0.0.0", !isSourceFile(name)
       else { continue }
       let full = port.flatMap { $0 <= listeningPortMaximum ? "\(name):\($0)" : nil } ?? name
       if before == "lookup" && !["for", "host", "address", "failed"].contains(name)
@@ -135,7 +135,7 @@ enum ErrorWords {
               || start > 0 && text[start - 1] == UInt8(ascii: ">") ? 1 : 2, full
           ))
       }
-      let isNameOfPeer = before.contains("peer") && before.hasSuffix("name")
+      let isNameOfPeer = before.hasSuffix("name") && before.includes("peer")
       if !isIP, port == nil, isNameOfPeer || isServerNoun(previous, in: text.span),
         word.lowerBound - previous.upperBound <= 2,
         !before.lowercased().hasSuffix("id") || before.contains("peer"),
@@ -162,7 +162,12 @@ enum ErrorWords {
 
   /// Whether the value after a word is the ID of a cluster, as after `remote-peer-cluster-id`.
   private static func isLabelOfCluster(_ word: String) -> Bool {
-    word.lowercased().filter(\.isLetter).hasSuffix("clusterid")
+    let letters = word.utf8.lazy.filter(\.isLetter).map(\.lowercased)
+    return letters.reversed().starts(with: "clusterid".utf8.reversed())
+  }
+
+  private static func isSourceFile(_ name: String) -> Bool {
+    name.includes(".") && sourceExtensions.contains(where: name.hasSuffix)
   }
 
   /// Log4j writes a class with its line as if it were a host with its port: `NetworkClient:814`.

@@ -49,7 +49,7 @@ struct KeywordSearch: Sendable {
   ///
   /// - Parameter sample: lines like those that will be searched. It makes the search faster, and never changes its result.
   init(_ keywords: [ArraySlice<UInt8>], sample: Sample? = nil) {
-    let shortest = keywords.lazy.map(\.count).min() ?? .max
+    let shortest = keywords.reduce(Int.max) { min($0, $1.count) }
     precondition(shortest >= Self.lengthMinimum, "a keyword fills the window")
     stride = min(Self.strideMaximum, shortest - Self.lengthMinimum + 1)
     entries.reserveCapacity(keywords.count * stride)

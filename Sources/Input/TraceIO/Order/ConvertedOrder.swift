@@ -17,7 +17,7 @@ package struct ConvertedOrder {
   package mutating func consider(_ events: ArraySlice<TraceEvent>, dialect: SourceDialect) {
     guard !dialect.isComplete else { return }
     for event in events {
-      if case .troubleReported = event.kind { continue }
+      if event.name == .troubleReported { continue }
       guard let time = event.time.value?.nanoseconds else { continue }
       let key = Key(owner: LineOwner(server: event.server, group: event.group), file: event.position.file)
       if let before = times.updateValue(time, forKey: key), dialect.coverage == .partial,

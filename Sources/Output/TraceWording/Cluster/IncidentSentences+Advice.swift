@@ -20,7 +20,7 @@ extension IncidentSentences {
   /// The page of the system's manual, unless a step links to it.
   package var source: String? {
     guard let link = incident.plan.source, !steps.isEmpty else { return nil }
-    return steps.contains { $0.advice.text.contains(link) } ? nil : words.escaped(link)
+    return steps.contains { $0.advice.text.includes(link) } ? nil : words.escaped(link)
   }
 
   /// All advice as paragraphs with their labels.

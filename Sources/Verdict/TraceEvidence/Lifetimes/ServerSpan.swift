@@ -218,7 +218,7 @@ struct ServerSpan {
   }
 
   private mutating func considerElections(_ event: TraceEvent, _ line: Line) {
-    if case .roleChanged = event.kind { currentLeader = nil }
+    if event.name == .roleChanged { currentLeader = nil }
     if case .known(nil) = event.observation.leader { currentLeader = nil }
     if case .roleChanged(let role) = event.kind, role == .candidate || role == .leader {
       firstCandidacy = firstCandidacy ?? event.observation.currentTerm.value

@@ -31,7 +31,7 @@ extension CarriedLog {
   package mutating func takeExchange(
     _ event: TraceEvent, ledTerm: Term?, isTrusted: Bool, senderLog: ShownLog?
   ) {
-    if case .entriesAppended = event.kind { exchanges.showsAppends = true }
+    if event.name == .entriesAppended { exchanges.showsAppends = true }
     guard !exchanges.showsAppends else { return }
     exchanges.ledTerm = ledTerm ?? exchanges.ledTerm
     switch event.kind {

@@ -92,8 +92,9 @@ package struct CarriedState {
 
   private mutating func followRequests(_ event: TraceEvent) {
     if answered != nil { answered = nil }
+    if event.isStart { requests = PendingRequests() }
+    guard event.messageType != nil else { return }
     switch event.kind {
-    case .start: requests = PendingRequests()
     case .messageReceived(let message) where message.body.replyType != nil:
       requests.add(message, rpc: event.rpc, event.position)
     case .messageSent(let message) where message.body.isResponse:

@@ -60,7 +60,7 @@ package struct ServerIncarnation {
     followCampaign(event)
     // A campaign may have one line for its term and another for its role, in either order.
     let assignsRole =
-      hasAssignedTerm && event.kind == .roleChanged(.candidate) && !event.observation.currentTerm.isKnown
+      hasAssignedTerm && event.newRole == .candidate && !event.observation.currentTerm.isKnown
     if assignsRole || assignsTerm && wasCandidate { candidacy = shownTerm }
     hasAssignedTerm = assignsTerm
     followOffice(event, wonTerm: wonTerm, dialect)
@@ -70,7 +70,7 @@ package struct ServerIncarnation {
   }
 
   private mutating func followProcess(_ event: TraceEvent) {
-    switch event.kind {
+    switch event.name {
     case .start:
       self = ServerIncarnation(incarnation: incarnation + 1)
       start = Cited(Recovered(event.observation), by: event)
@@ -87,7 +87,7 @@ package struct ServerIncarnation {
   }
 
   private mutating func followRole(_ event: TraceEvent) {
-    let isChange = if case .roleChanged = event.kind { true } else { false }
+    let isChange = event.name == .roleChanged
     let showsOldRole = isChange && event.observation.moment == .before
     role = showsOldRole ? nil : event.shownRole ?? role
     guard let shown = event.shownRole, shown == .candidate || isChange && !showsOldRole,
@@ -121,7 +121,7 @@ package struct ServerIncarnation {
         office = nil
       }
     }
-    if case .roleChanged(.follower) = event.kind, dialect.divergences.contains(.rollsBackAtStepDown) {
+    if event.newRole == .follower, dialect.divergences.contains(.rollsBackAtStepDown) {
       office = nil
     }
     office?.follow(event, wonTerm: wonTerm)

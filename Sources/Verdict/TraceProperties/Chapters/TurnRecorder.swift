@@ -44,17 +44,15 @@ struct TurnRecorder {
     let passed = context.symbols.run.linkChangeCount(before: event.position, from: passedLinkChanges)
     let followsLinkChange = passed > passedLinkChanges
     passedLinkChanges = passed
-    switch event.kind {
+    switch event.name {
     case .start: return true
     case .troubleReported:
       recording.isOwnRun = false
       return followsLinkChange
     case .stop: add(Stop(slot: context.slot, line: event.position, isCrash: false))
     case .crash: add(Stop(slot: context.slot, line: event.position, isCrash: true))
-    case .messageSent(let message), .messageReceived(let message):
-      if message.body.type == .requestVoteRequest { recording.showsVoteRequests = true }
-      if message.body.comesFromLeader { recording.showsReplication = true }
-      if case .messageReceived = event.kind { noteReceipt(of: message.body, slot: context.slot) }
+    case .messageSent, .messageReceived:
+      noteMessage(of: event, slot: context.slot)
       return followsLinkChange
     default: return followsLinkChange
     }
@@ -103,6 +101,13 @@ struct TurnRecorder {
     keptRanks[slot] = state.rank
     Self.makeRoom(in: &states)
     states.append(State(slot: slot, state: state))
+  }
+
+  private mutating func noteMessage(of event: TraceEvent, slot: Int) {
+    if event.messageType == .requestVoteRequest { recording.showsVoteRequests = true }
+    guard event.messageType?.comesFromLeader == true else { return }
+    recording.showsReplication = true
+    if event.name == .messageReceived, let body = event.message?.body { noteReceipt(of: body, slot: slot) }
   }
 
   private mutating func noteReceipt(of body: MessageBody, slot: Int) {

@@ -48,7 +48,7 @@ struct ServerSlots {
     let slot = slots[key] ?? slotOfNamesake(key) ?? slots.count
     slots[key] = slot
     // A line that only names the process does not show that its group exists.
-    if case .serverNamed = event.kind { return slot }
+    if event.name == .serverNamed { return slot }
     groups.insert(event.group)
     latest = (key, slot)
     return slot

@@ -42,7 +42,8 @@ struct AssignmentJoiner {
     _ event: TraceEvent, slot: Int, dialect: SourceDialect, input: Int, released: inout [Held]
   ) -> Bool {
     let shown = State(event)
-    if let shown, isPartial(event, shown, slot, dialect), servers[slot].held.count < Self.heldMaximum,
+    if let shown, event.messageType == nil, isPartial(event, shown, slot, dialect),
+      servers[slot].held.count < Self.heldMaximum,
       servers[slot].held.last.map({ State($0.event) != shown }) ?? true
     {
       servers[slot].held.append(Held(event: event, dialect: dialect, input: input))
@@ -55,8 +56,7 @@ struct AssignmentJoiner {
       released += completes ? lines.compactMap { Self.completed($0, by: event) } : lines
     }
     servers[slot].state = shown
-    servers[slot].receivedTerm = nil
-    if case .messageReceived(let message) = event.kind { servers[slot].receivedTerm = message.term.value }
+    servers[slot].receivedTerm = event.name == .messageReceived ? event.messageTerm : nil
     return false
   }
 
@@ -82,7 +82,7 @@ struct AssignmentJoiner {
       if shown.term == before.term { return dialect.isComplete }
       guard shown.term == received else { return false }
       let keepsRole = shown.role == before.role && [.leader, .candidate].contains(shown.role.value)
-      return event.kind == .observed && keepsRole || dialect.isComplete && keepsVote
+      return event.name == .observed && keepsRole || dialect.isComplete && keepsVote
     }
     // Where lines may be missing, they can explain any other combination.
     guard dialect.isComplete else { return false }
@@ -90,7 +90,7 @@ struct AssignmentJoiner {
       return shown.role == .known(.candidate) && before.role.isKnown && before.role != shown.role
         || shown.vote == .known(event.server) && before.vote.isKnown && before.vote != shown.vote
     }
-    guard shown.term == before.term.next, event.kind != .roleChanged(.follower) else { return false }
+    guard shown.term == before.term.next, event.newRole != .follower else { return false }
     return shown.role == .known(.follower) && dialect.showsMessages
       || shown.role == .known(.candidate) && keepsVote && shown.vote != .known(event.server)
   }
@@ -112,7 +112,7 @@ struct AssignmentJoiner {
   /// The line with the state after the whole step; nil if it then says nothing new.
   private static func completed(_ line: Held, by last: TraceEvent) -> Held? {
     if case .roleChanged(let role) = line.event.kind, role != last.shownRole { return nil }
-    guard line.event.kind != .observed else { return nil }
+    guard line.event.name != .observed else { return nil }
     var line = line
     line.event.observation.currentTerm = last.observation.currentTerm
     line.event.observation.role = Observed(last.shownRole)

@@ -20,21 +20,25 @@ package struct HalfStepFilter {
     var events = original
     let lent = original.span
     for i in lent.indices {
-      guard let role = lent[i].shownRole, let term = lent[i].termAfter else { continue }
-      let slot = slots.slot(of: lent[i], input: batch.source)
-      let keepsOffice = role == .leader && term > ledTerms[slot] ?? term
-      let mayBeSample = lent[i].kind.name == .observed && !isMasking[slot]
-      let half =
-        keepsOffice && !mayBeSample
-        ? LateStepDown(lent[i], batch.dialect, role: .leader, term: ledTerms[slot]) : nil
-      isMasking[slot] = half?.actsAsLeader == false
-      if isMasking[slot] {
-        events[i].observation.role = .unknown
-      } else {
-        ledTerms[slot] = role == .leader ? term : nil
-      }
+      if hasOutdatedRole(lent[i], in: batch) { events[i].observation.role = .unknown }
     }
     return events
+  }
+
+  /// Whether a leader shows a later term than it has led, in a line that precedes its step down.
+  @inline(never)
+  private mutating func hasOutdatedRole(_ event: TraceEvent, in batch: some EventSource) -> Bool {
+    guard let role = event.shownRole, let term = event.termAfter else { return false }
+    let slot = slots.slot(of: event, input: batch.source)
+    let keepsOffice = role == .leader && ledTerms[slot].isKnownBelow(term)
+    let mayBeSample = event.name == .observed && !isMasking[slot]
+    isMasking[slot] = false
+    if keepsOffice, !mayBeSample {
+      let half = LateStepDown(event, batch.dialect, role: .leader, term: ledTerms[slot])
+      isMasking[slot] = half?.actsAsLeader == false
+    }
+    if !isMasking[slot] { ledTerms[slot] = role == .leader ? term : nil }
+    return isMasking[slot]
   }
 
   private mutating func withoutAssignments(_ events: [TraceEvent], in batch: some EventSource) -> [TraceEvent]
@@ -43,10 +47,11 @@ package struct HalfStepFilter {
     var dropped: Set<Int> = []
     let lent = events.span
     for i in lent.indices {
-      let slot = slots.slot(of: lent[i], input: batch.source)
+      let event = lent[i]
+      let slot = slots.slot(of: event, input: batch.source)
       let isHeld = joiner.holds(
-        lent[i], slot: slot, dialect: batch.dialect, input: batch.source, released: &released)
-      if isHeld, lent[i].kind.name == .observed { dropped.insert(i) }
+        event, slot: slot, dialect: batch.dialect, input: batch.source, released: &released)
+      if isHeld, event.name == .observed { dropped.insert(i) }
     }
     return dropped.isEmpty ? events : events.indices.filter { !dropped.contains($0) }.map { events[$0] }
   }

@@ -17,15 +17,15 @@ struct LateStepDown: HalfStep {
   init?(_ event: TraceEvent, _ dialect: SourceDialect, role: Role?, term: Term?) {
     guard let term, event.mayHandleRequest else { return nil }
     oldTerm = term
-    beginsWithVote = event.kind.name == .voteGranted
+    beginsWithVote = event.name == .voteGranted
     note(event)
     // Elsewhere, a line without a role may follow a step down that has no line.
     let carriesRole = dialect.isComplete && !dialect.showsMessages
     let keptRole = event.shownRole ?? (carriesRole ? role : nil)
     let keepsOffice = keptRole == .leader && role == .leader
-    let keepsCandidacy = keptRole == .candidate && event.kind != .observed
+    let keepsCandidacy = keptRole == .candidate && event.name != .observed
     let keepsTerm = event.termAfter == term
-    let needsStepDown = reachedTerm > term || event.kind.name == .logTruncated
+    let needsStepDown = reachedTerm > term || event.name == .logTruncated
     guard needsStepDown, keepsOffice || keepsCandidacy || keepsTerm else { return nil }
   }
 
@@ -36,8 +36,8 @@ struct LateStepDown: HalfStep {
     }
     let hasLeftTerm = reachedTerm > oldTerm
     note(event)
-    let showsFollower = event.kind == .observed && stated != nil && event.shownRole.mayEqual(.follower)
-    guard event.kind == .roleChanged(.follower) || beginsWithVote && showsFollower else {
+    let showsFollower = event.name == .observed && stated != nil && event.shownRole.mayEqual(.follower)
+    guard event.newRole == .follower || beginsWithVote && showsFollower else {
       return event.mayHandleRequest ? .continues : .isAnotherStep
     }
     guard hasLeftTerm, newTerm == reachedTerm else { return .isAnotherStep }
@@ -59,7 +59,7 @@ struct LateStepDown: HalfStep {
       reachedTerm = max(reachedTerm, batch.entries.last?.term.value ?? .zero)
     }
     let leadsNewTerm = event.shownRole == .leader && event.termAfter ?? .zero > oldTerm
-    if leadsNewTerm, event.kind.name == .entriesAppended || event.kind.name == .committed {
+    if leadsNewTerm, event.name == .entriesAppended || event.name == .committed {
       actsAsLeader = true
     }
   }

@@ -45,7 +45,7 @@ struct StepJoiner {
   ) -> Bool {
     var released: [Held] = []
     let isHeld = assignments.holds(event, slot: slot, dialect: dialect, input: input, released: &released)
-    let standsAlone = !isHeld && released.isEmpty && open.index(forKey: slot) == nil
+    let standsAlone = !isHeld && released.isEmpty && (open.isEmpty || open.index(forKey: slot) == nil)
     if standsAlone, halfStep(begunBy: event, dialect, after: &state) == nil { return true }
     pending += released
     if !isHeld { pending.append(Held(event: event, dialect: dialect, input: input)) }
@@ -94,12 +94,12 @@ struct StepJoiner {
   private func halfStep(begunBy event: TraceEvent, _ dialect: SourceDialect, after state: inout CarriedState)
     -> (any HalfStep)?
   {
-    guard event.observation.moment == .after, dialect.mayShowHalfSteps else {
+    guard event.observation.moment == .after, dialect.mayShowHalfSteps else { return nil }
+    guard event.name != .messageSent, event.name != .messageReceived, event.name != .applied else {
       return nil
     }
     let half: (any HalfStep)?
     switch event.kind {
-    case .messageSent, .messageReceived, .applied: return nil
     case .committed(let commit) where event.shownRole ?? state.after.role == .leader:
       half = EntrywiseCommit(commit, event, state)
     case .committed(let commit):

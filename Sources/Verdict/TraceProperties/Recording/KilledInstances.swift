@@ -49,7 +49,7 @@ struct KilledInstances {
 
   mutating func consider(_ event: TraceEvent, slot: Int, dialect: SourceDialect) {
     let showsProgress =
-      servers[slot].start != nil || event.kind.name == .applied || event.kind.name == .committed
+      servers[slot].start != nil || event.name == .applied || event.name == .committed
     if event.isStart {
       servers[slot] = Server(
         old: servers[slot].current, start: event.position, startTerm: event.observation.currentTerm.value,
@@ -117,7 +117,7 @@ struct KilledInstances {
   }
 
   private mutating func raiseCommitLimit(_ event: TraceEvent, _ slot: Int) {
-    guard case .messageReceived(let message) = event.kind else { return }
+    guard event.name == .messageReceived, let message = event.message else { return }
     switch message.body {
     case .appendEntriesRequest(let request):
       let limit = servers[slot].commitLimit ?? .zero

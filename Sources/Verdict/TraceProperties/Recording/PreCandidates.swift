@@ -37,7 +37,7 @@ struct PreCandidates {
     let keepsTerm = term == nil || term == servers[slot].term ?? term
     let keepsRole = role == nil || role == .candidate
     let mayPrecedeRequests =
-      ![.messageSent, .start, .stop, .crash].contains(event.kind.name) && servers[slot].pollingTerm == nil
+      ![.messageSent, .start, .stop, .crash].contains(event.name) && servers[slot].pollingTerm == nil
     let showsTerm = servers[slot].held[0].event.observation.currentTerm.isKnown
     if showsTerm, keepsTerm, keepsRole, mayPrecedeRequests, servers[slot].held.count <= Self.heldMaximum {
       slotsWithHeldLines.insert(slot)
@@ -50,14 +50,14 @@ struct PreCandidates {
 
   private mutating func noteRequest(_ event: TraceEvent, _ slot: Int) {
     if event.isStart { servers[slot] = Server(held: servers[slot].held) }
-    guard case .messageSent(let message) = event.kind else { return }
-    if message.body.type == .preVoteRequest {
+    guard event.name == .messageSent else { return }
+    if event.messageType == .preVoteRequest {
       // The request carries the next term, or in some implementations the current one.
-      let before = Term(max(message.term.value?.rawValue ?? 0, 1) - 1)
+      let before = Term(max(event.messageTerm?.rawValue ?? 0, 1) - 1)
       servers[slot].pollingTerm = max(before, servers[slot].term ?? .zero)
-    } else if message.body.type == .requestVoteRequest {
+    } else if event.messageType == .requestVoteRequest {
       servers[slot].pollingTerm = nil
-      servers[slot].campaign = message.term.value
+      servers[slot].campaign = event.messageTerm
     }
   }
 

@@ -24,8 +24,8 @@ struct HistoryReader {
 
   /// - Parameter context: nil if each event shows the whole state.
   mutating func read(_ event: TraceEvent, _ context: EventContext?) {
-    if case .messageReceived(let message) = event.kind, let last = history.states.indices.last,
-      event.observation.isEmpty
+    if event.observation.isEmpty, case .messageReceived(let message) = event.kind,
+      let last = history.states.indices.last
     {
       return hear(message, event, in: history.states[last].term)
     }
@@ -134,13 +134,13 @@ struct HistoryReader {
     if let vote = event.observation.votedFor.value {
       let isOwn = vote == event.server && state.seeksOffice
       if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
-      if case .observed = event.kind, !state.seeksOffice, state.statesTerm {
+      if event.name == .observed, !state.seeksOffice, state.statesTerm {
         return state.withhold(vote, mayBeLeftover: true)
       }
     } else if let withheld = event.withheld, case .known(let vote) = withheld.votedFor {
       return state.withhold(vote, mayBeLeftover: withheld.repeatsOldVote)
     }
-    if case .observed = event.kind, !state.seeksOffice { state.hidesVote = true }
+    if event.name == .observed, !state.seeksOffice { state.hidesVote = true }
   }
 
   private mutating func cast(_ vote: ServerID?, _ state: inout RecordedState) {

@@ -12,7 +12,7 @@ struct LogReader {
   mutating func follow(
     _ event: TraceEvent, _ context: EventContext?, showsLog: Bool, _ state: inout RecordedState
   ) {
-    if case .snapshotTaken = event.kind { hasSnapshot = true }
+    if event.name == .snapshotTaken { hasSnapshot = true }
     if state.deed == .installs { hasSnapshot = true }
     if state.commitIndex > .zero { hasCommitted = true }
     if showsLog, observe(event, context, &state) { return }

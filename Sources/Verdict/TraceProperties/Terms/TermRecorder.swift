@@ -17,7 +17,7 @@ struct TermRecorder {
   var groupCount: Int { groups.count }
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
-    if case .serverNamed = event.kind { return }
+    if event.name == .serverNamed { return }
     let slot = context.slot
     while groups.count <= context.group { groups.append(Group()) }
     if readers[slot].history.states.isEmpty {
@@ -87,7 +87,9 @@ struct TermRecorder {
   }
 
   private func omitsEntries(before event: TraceEvent, _ context: EventContext) -> Bool {
-    guard case .persisted(let write) = event.kind else { return context.state.log.change.isUnexplained }
+    guard event.name == .persisted, case .persisted(let write) = event.kind else {
+      return context.state.log.change.isUnexplained
+    }
     return write.lastLogIndex.value ?? .zero > context.state.log.exactEnd ?? LogIndex(.max)
   }
 

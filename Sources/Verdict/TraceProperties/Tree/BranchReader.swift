@@ -20,7 +20,7 @@ struct BranchReader {
     if event.isStart { undoCampaigns(event, context, &tree) }
     if let log = event.candidateLog { add(log, event, context, &tree) }
     addLeadersLog(event, context, &tree)
-    if event.kind == .observed { addLeadersLength(event, &tree) }
+    if event.name == .observed { addLeadersLength(event, &tree) }
     event.forEachLeadership { add($0, event, context, &tree) }
     if presumedTerm != nil { testPresumedTerm(event, &tree) }
     if let won = context.state.wonCandidacy {
@@ -34,7 +34,7 @@ struct BranchReader {
 
   /// A candidate may have campaigned again without a line, because that changes no role.
   private mutating func testPresumedTerm(_ event: TraceEvent, _ tree: inout EntryTree) {
-    guard event.kind.name != .roleChanged else { return presumedTerm = nil }
+    guard event.name != .roleChanged else { return presumedTerm = nil }
     var shown = event.termAfter ?? event.message?.term.value
     if case .entriesAppended(let batch) = event.kind { shown = batch.entries.last?.term.value ?? shown }
     guard let shown, let presumed = presumedTerm.take(), shown > presumed else { return }
@@ -58,7 +58,7 @@ struct BranchReader {
       return
     }
     // A dropped or duplicated request may come from an earlier incarnation.
-    guard event.kind.name != .messageDropped, event.kind.name != .messageDuplicated else { return }
+    guard event.name != .messageDropped, event.name != .messageDuplicated else { return }
     tree[log.term][log.candidate].own[context.slot, default: CampaignLog()].take(log.end, witness)
     if openTerms.last != log.term { openTerms.append(log.term) }
   }
@@ -106,14 +106,14 @@ struct BranchReader {
     }
     guard leader == event.server, let last = context.state.log.last,
       last.entry.term.value ?? .zero < term,
-      event.isElection || event.shownRole == .leader && event.kind == .observed
+      event.isElection || event.shownRole == .leader && event.name == .observed
     else { return }
     tree[term][leader].carried = tree[term][leader].carried ?? last
   }
 
   private func noteRemoval(_ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree) {
     let removes =
-      if case .logTruncated = event.kind { true } else { context.state.log.change.replaced != nil }
+      if event.name == .logTruncated { true } else { context.state.log.change.replaced != nil }
     guard removes, let term = context.state.after.office?.term else { return }
     let isInOffice = context.state.ledTerm(after: event) != nil
     if isInOffice || tree[term][event.server].firstOwn == nil {

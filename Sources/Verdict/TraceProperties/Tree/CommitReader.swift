@@ -90,7 +90,7 @@ struct CommitReader {
       showsEnd: event.observation.moment == .after, event)
     if event.termAfter == nil {
       addInCarriedTerm(commit, event, context, &tree)
-    } else if case .committed = event.kind, commit.sort.place == .unknown,
+    } else if event.name == .committed, commit.sort.place == .unknown,
       let led = context.state.ledTerm(after: event)
     {
       let isBeyondLog = event.observation.lastLogIndex.value.map { $0 < entry.index } ?? false
@@ -102,7 +102,7 @@ struct CommitReader {
   private mutating func addInCarriedTerm(
     _ commit: Commit, _ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree
   ) {
-    guard context.state.knowsLog || context.state.isWhole && event.kind.name == .committed else {
+    guard context.state.knowsLog || context.state.isWhole && event.name == .committed else {
       return
     }
     var commit = commit

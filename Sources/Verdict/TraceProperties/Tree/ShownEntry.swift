@@ -51,11 +51,17 @@ extension EventContext {
     if let log = event.observedLog {
       forEach(of: log.entries, after: HeldEntry(log.base, line: nil), Cited(.listedLog, by: event), body)
     }
+    if let type = event.messageType {
+      let mayShowEntries =
+        type == .appendEntriesRequest || type == .appendEntriesResponse && state.answered != nil
+      if mayShowEntries, let message = event.message { forEachEntry(of: message, event, body) }
+      return
+    }
     switch event.kind {
     case .entriesAppended(let batch):
       forEach(of: batch.entries, after: state.predecessor(of: batch, event), Cited(.append, by: event), body)
     case .applied(let entry): body(ShownEntry(entry: entry, line: Cited(.apply, by: event)))
-    default: if let message = event.message { forEachEntry(of: message, event, body) }
+    default: break
     }
   }
 

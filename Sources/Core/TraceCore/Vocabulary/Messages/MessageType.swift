@@ -13,6 +13,13 @@ public enum MessageType: String, CaseIterable, Sendable {
   case readIndexResponse = "ReadIndexResponse"
 }
 
+extension MessageType {
+  /// Whether it is an AppendEntries or InstallSnapshot request, to which a candidate of its term has to yield.
+  ///
+  /// Raft §5.2, §7.
+  package var isReplication: Bool { self == .appendEntriesRequest || self == .installSnapshotRequest }
+}
+
 extension MessageBody {
   public var type: MessageType {
     switch self {
@@ -43,8 +50,5 @@ extension MessageBody {
     }
   }
 
-  /// Whether the message is an AppendEntries or InstallSnapshot request, to which a candidate of its term has to yield.
-  ///
-  /// Raft §5.2, §7.
-  package var isReplication: Bool { type == .appendEntriesRequest || type == .installSnapshotRequest }
+  package var isReplication: Bool { type.isReplication }
 }

@@ -24,6 +24,8 @@ struct MessageWatch {
   private var voters: [ServerID] = []
   /// The voters by which each server of a recording counts.
   private var ownVoters: [ServerID: [ServerID]] = [:]
+  /// The configuration that was taken last, which most lines only repeat.
+  private var latestShown: (server: ServerID, configuration: ConfigurationID)?
   private var showsVoters = false
   private var latestLeaderTerm = Term.zero
   /// Whether the trace shows every step, and not only every message.
@@ -56,7 +58,7 @@ struct MessageWatch {
     if let (applied, commit) = event.shownApplication(readsStates: readsStates), applied < commit {
       return true
     }
-    let type = event.message?.body.type
+    let type = event.messageType
     return type == .appendEntriesRequest || type == .appendEntriesResponse
   }
 
@@ -66,7 +68,10 @@ struct MessageWatch {
   ) {
     let isWhole = Self.isRecording(dialect, symbols)
     isRecording = isRecording ?? isWhole
-    if !isWhole, firstPartialLine == nil { firstPartialLine = event.position }
+    if !isWhole {
+      firstPartialLine = firstPartialLine ?? event.position
+      latestShown = nil
+    }
     if !isWhole, let configuration {
       // Which majority a joint configuration needs is left open.
       voters = symbols[configuration].isJoint ? [] : symbols[configuration].voters
@@ -77,19 +82,21 @@ struct MessageWatch {
       if let peer = event.message?.destination.value, !voters.contains(peer) { voters.append(peer) }
     }
     isComplete = isComplete || dialect.isComplete
-    if case .start = event.kind, servers[event.server] != nil { hasRestart = true }
+    if event.name == .start, servers[event.server] != nil { hasRestart = true }
     if isWhole {
       event.forEachConfiguration { shown in
+        guard latestShown?.server != event.server || latestShown?.configuration != shown else { return }
+        latestShown = (event.server, shown)
         voters = symbols[shown].voters
         // Two majorities are needed in a joint configuration, so one of them shows no missing step.
         ownVoters[event.server] = symbols[shown].isJoint ? [] : voters
       }
     }
     let own = voters(of: event.server)
-    if case .requestVoteResponse(let vote)? = event.message?.body, vote.voteGranted == .known(false) {
+    if event.messageType == .requestVoteResponse, event.message?.body.isPositive == false {
       showsRefusals = true
     }
-    if let message = event.message, message.body.isReplication, let term = message.term.value {
+    if event.messageType?.isReplication == true, let term = event.messageTerm {
       latestLeaderTerm = max(latestLeaderTerm, term)
     }
     servers[event.server, default: WatchedServer(event)].consider(

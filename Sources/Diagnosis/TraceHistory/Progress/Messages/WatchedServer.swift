@@ -48,7 +48,7 @@ struct WatchedServer {
     }
     last = stamp
     // A network layer may record the arrival of a message at a server that has died.
-    let isArrival = if case .messageReceived = event.kind { true } else { false }
+    let isArrival = event.name == .messageReceived
     if !isArrival || event.position.caller != nil {
       handlers.noteRunning(stamp, showsState: event.observation.currentTerm.isKnown && !isArrival)
     }

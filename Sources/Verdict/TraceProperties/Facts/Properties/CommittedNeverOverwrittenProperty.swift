@@ -37,7 +37,7 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
     if event.observation.moment == .before {
       note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     }
-    considerAsLeader(event, context, &findings)
+    if event.messageType == nil { considerAsLeader(event, context, &findings) }
     if let known = committed[context.slot] { evaluate(event, known, context, &findings) }
     note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     noteEffect(event, context)

@@ -84,7 +84,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
     let goesOn =
       event.observation.currentTerm == .known(suspect.term) || suspect.isInOffice && appended == suspect.term
     // The line of a new role may come last in the step that removed the entries.
-    guard hasLeft || goesOn || event.kind.name == .roleChanged else { return }
+    guard hasLeft || goesOn || event.name == .roleChanged else { return }
     if undecided[event.group]?.term == suspect.term { undecided[event.group] = nil }
     suspects[context.slot]?.isInOffice = false
     if hasLeft || goesOn { suspects[context.slot] = nil }
