@@ -1,3 +1,5 @@
+import TraceCore
+
 /// The version with which a process announces itself.
 package struct LoggedVersion: Sendable {
   /// The major, minor and patch number.

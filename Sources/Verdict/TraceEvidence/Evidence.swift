@@ -3,7 +3,7 @@
 // one event. A `Witness` cites a line, `CarriedState` is a server's state at an event, and
 // `LifetimeStage` assigns each event to a lifetime of its cluster before any analysis sees it.
 
-public import TraceCore
+package import TraceCore
 
 /// One line's evidence that a server leads a term.
 package struct Leadership {
