@@ -2,6 +2,10 @@ package import RaftTraceChecker
 package import TraceFormat
 
 /// What every form of the report says about a model checker's behavior.
+///
+/// It takes the `CheckReport` and the `BehaviorStory`, which has already chosen the wrong step, and chooses the sentences of each part of a
+/// report; `BehaviorSentences` words a single step. The *failure* is always the model checker's own result, and the *violation* is ours.
+/// The text, JSON, Markdown, the diagrams and the viewer read it. `BehaviorReportTests` and `BehaviorCauseTests` test it.
 package struct BehaviorAccount {
   package let group: GroupID
   package let words: BehaviorSentences
@@ -21,18 +25,21 @@ package struct BehaviorAccount {
     }
     let diagnosis = context.diagnosis(of: report)
     let leading = ReportedViolation.leading(in: report, diagnosis)
-    violation =
-      (leading?.group).mayEqual(group)
-      ? leading : ReportedViolation.all(in: report).first { $0.group == group }
+    if (leading?.group).mayEqual(group) {
+      violation = leading
+    } else {
+      violation = ReportedViolation.all(in: report).first { $0.group == group }
+    }
     guard let behavior = context.symbols.run.behaviors[group] else { return nil }
     self.group = group
     self.report = report
     self.context = context
-    let story =
-      (behaviors.count == 1 ? diagnosis.behaviorStory : nil) ?? BehaviorStory(behavior, report: report)
-    let needsValues = !(report.verdict == .violates && story.namesCause)
+    let diagnosedStory = behaviors.count == 1 ? diagnosis.behaviorStory : nil
+    let story = diagnosedStory ?? BehaviorStory(behavior, report: report)
     var words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
-    if needsValues { words.detail = .values }
+    // Without a cause, the reader must find it in the values.
+    let namesCause = report.verdict == .violates && story.namesCause
+    if !namesCause { words.detail = .values }
     self.story = story
     self.words = words
     told = Story(of: behavior, story, report)
@@ -45,6 +52,8 @@ package struct BehaviorAccount {
   /// The state whose step breaks a rule; a step that only shows damage may be legal, and gets no mark.
   package var markedState: Int? { wrongStep.flatMap { $0.isSymptom ? nil : $0.state } }
 
+  // MARK: - The headline
+
   /// The clause after the verdict; without a violation of Raft, the model checker's own result is part of it.
   package var headline: String {
     if let wrongStep, !namesOtherGuarantee(wrongStep) { return words.headline(wrongStep) }
@@ -55,14 +64,20 @@ package struct BehaviorAccount {
     if let reason = InconclusiveReason(report, context: context) {
       return words.failureClause.map { "\($0); \(reason.clause)" } ?? reason.clause
     }
-    let clause =
-      "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
+    let extent = context.unfinishedCount > 0 ? " in the part that was read" : ""
+    let clause = "no violation of \(scope)\(extent)"
     guard let failure = words.failureClause else { return clause }
-    let isPlain =
-      !report.isRestricted && context.unfinishedCount == 0 && context.tally.badLines == 0 && words.gaps == nil
-      && behavior.unreadMembership == nil && asides.isEmpty && story.followsRules
-      && report.conformance?.isPartial != true
-    return "\(isPlain ? "Raft's rules hold" : clause), but \(failure)"
+    return "\(followsAllRules ? "Raft's rules hold" : clause), but \(failure)"
+  }
+
+  /// Whether the whole behavior was read and checked, and no step departs from the paper.
+  private var followsAllRules: Bool {
+    // All of it was read.
+    guard context.unfinishedCount == 0, context.tally.badLines == 0, words.gaps == nil else { return false }
+    // All of it was checked.
+    guard !report.isRestricted, behavior.unreadMembership == nil else { return false }
+    guard report.conformance?.isPartial != true else { return false }
+    return story.followsRules && asides.isEmpty
   }
 
   /// Whether the step's sentence would describe another property of Figure 3 than the one that follows VIOLATES.
@@ -74,8 +89,9 @@ package struct BehaviorAccount {
   /// The title of a picture, which begins with the model checker's result unless Raft is violated.
   package var title: String? {
     guard violation == nil, let failure = words.failureClause else { return nil }
-    let isNamed = behavior.failure?.name.map { failure.hasPrefix(VisibleText.escaped($0)) } ?? false
-    return isNamed ? failure : failure.withCapital
+    // The name of an invariant keeps its spelling.
+    if let name = behavior.failure?.name, failure.hasPrefix(VisibleText.escaped(name)) { return failure }
+    return failure.withCapital
   }
 
   /// What the check found, for a picture whose title is the model checker's result.
@@ -85,6 +101,8 @@ package struct BehaviorAccount {
   }
 
   private var scope: String { report.isRestricted ? "the chosen properties" : "Raft's safety" }
+
+  // MARK: - The opening
 
   /// Nil unless the violation is a missing quorum of members that the states do not show, and no damage follows.
   private var assumedMembers: String? {
@@ -128,29 +146,28 @@ package struct BehaviorAccount {
     if words[wrongStep.state]?.followsGap == true {
       return "The wrong step shows in state \(wrongStep.state), after a gap."
     }
-    return behavior.failure != nil && wrongStep.state == words.finalState?.number
-      ? "The wrong step is the last one." : "The wrong step leads to state \(wrongStep.state)."
+    let isLastStep = wrongStep.state == words.finalState?.number
+    if behavior.failure != nil, isLastStep { return "The wrong step is the last one." }
+    return "The wrong step leads to state \(wrongStep.state)."
   }
 
   /// Nil unless the failure is not known to depend on the wrong step.
   package var hedge: String? {
-    let isOpen = wrongStep != nil && behavior.failure != nil && !story.explainsFailure
-    return isOpen ? "The failure may have another cause." : nil
+    guard wrongStep != nil, behavior.failure != nil, !story.explainsFailure else { return nil }
+    return "The failure may have another cause."
   }
 
   /// Why the check may not explain the model checker's verdict.
   private var doubt: String? {
     guard let failure = behavior.failure else { return nil }
-    let choice = steps.count < behavior.states.count - 1 && steps.count > 1 && behavior.ending == .finite
     guard report.verdict != .inconclusive else {
-      return choice ? "These steps wrote values related to the last one." : nil
+      return showsChoiceOfSteps ? "These steps wrote values related to the last one." : nil
     }
     if [.temporalProperty, .deadlock].contains(failure.kind) { return "This check covers safety only." }
     if let property = failure.name.flatMap(PropertyKind.named(inSpecification:)) {
       switch report.properties.first(where: { $0.kind == property })?.status {
       case .violated?: break
-      case .held?:
-        return "This check does not confirm the violation of \(property.name)."
+      case .held?: return "This check does not confirm the violation of \(property.name)."
       case .notObservable?, nil: return "This check could not test \(property.name)."
       }
     }
@@ -158,6 +175,15 @@ package struct BehaviorAccount {
     guard failure.conjunct == nil else { return nil }
     return failure.name.map { "This check does not evaluate \(VisibleText.escaped($0))." }
   }
+
+  /// Whether the report shows more than the last step of a finite behavior, but not all.
+  private var showsChoiceOfSteps: Bool {
+    guard behavior.ending == .finite else { return false }
+    let shownCount = rankedSteps.count
+    return shownCount > 1 && shownCount < behavior.states.count - 1
+  }
+
+  // MARK: - The steps and the findings
 
   /// The states whose steps tell the story, in ascending order.
   package var steps: [Int] { rankedSteps.sorted() }
@@ -172,24 +198,28 @@ package struct BehaviorAccount {
     guard let wrongStep else { return words.reason }
     let cause = Self.paragraph([words.cause(wrongStep), assumedMembers])
     var findings = [(label: label(ofCause: wrongStep), text: cause), ("Rule:", words.rule(wrongStep))]
-    if let outcome = story.outcome,
-      outcome.state > wrongStep.state
-        || PropertyKind.guarantees.contains(outcome.violation.kind) && wrongStep.rule != nil
-    {
-      let clash = isBrief ? "" : ": " + words.sentences.explanation(of: outcome.violation).headline
-      findings.append(
-        ("Result:", "State \(outcome.state) violates \(outcome.violation.kind.name)\(clash)."))
+    let result = result(of: wrongStep)
+    if let result {
+      let clash = isBrief ? "" : ": " + words.sentences.explanation(of: result.violation).headline
+      findings.append(("Result:", "State \(result.state) violates \(result.violation.kind.name)\(clash)."))
     }
-    let told = [
-      violation?.name, wrongStep.kind,
-      findings.count > 2 ? story.outcome?.violation.kind.name : nil,
-    ]
-    let others = report.violations.filter { $0.group == group }.map(\.kind.name).uniqued
-    if case let rest = others.filter({ !told.contains($0) }), !rest.isEmpty {
-      let label = findings.count > 2 || violation?.name != "Raft" ? "Also violated:" : "Violated:"
-      findings.append((label, rest.joined(separator: ", ")))
+    let named = [violation?.name, wrongStep.kind, result?.violation.kind.name]
+    let violated = report.violations.filter { $0.group == group }.map(\.kind.name).uniqued
+    let others = violated.filter { !named.contains($0) }
+    if !others.isEmpty {
+      let namesProperty = result != nil || violation?.name != "Raft"
+      findings.append((namesProperty ? "Also violated:" : "Violated:", others.joined(separator: ", ")))
     }
     return words.reason + findings
+  }
+
+  /// The damage, unless the sentence about the wrong step already states it.
+  private func result(of step: BehaviorStory.WrongStep) -> (state: Int, violation: Violation)? {
+    guard let outcome = story.outcome else { return nil }
+    if outcome.state > step.state { return outcome }
+    // One step may both break a rule and violate a property of Figure 3.
+    guard step.rule != nil, PropertyKind.guarantees.contains(outcome.violation.kind) else { return nil }
+    return outcome
   }
 
   private func label(ofCause step: BehaviorStory.WrongStep) -> String {
@@ -206,10 +236,8 @@ package struct BehaviorAccount {
 
   /// The other wrong steps, and the harmless deviations from the paper.
   package var asides: [(label: String, text: String)] {
-    let wrong = story.unrelated.map {
-      let sentence = "In \(place(ofState: $0.state)), \(words.headline($0))."
-      return report.verdict == .violates ? ("Also wrong:", sentence) : ("Odd step:", sentence)
-    }
+    let label = report.verdict == .violates ? "Also wrong:" : "Odd step:"
+    let wrong = story.unrelated.map { (label, "In \(place(ofState: $0.state)), \(words.headline($0)).") }
     let told = story.unrelated.map(\.kind)
     let untold = report.deviations.filter { !told.contains($0.rule.name) }
     let harmless = untold.compactMap(\.lines.first).map {
@@ -218,39 +246,57 @@ package struct BehaviorAccount {
     return wrong + harmless
   }
 
+  // MARK: - What was read
+
   /// The number of states that were read, including those of FizzBee that lie within one step.
   package var stateCount: Int {
     let count = behavior.states.count + behavior.droppedStates
-    return behavior.origin == .printed && words.gaps == nil
-      ? max(count, behavior.states.last?.number ?? 0) : count
+    guard behavior.origin == .printed, words.gaps == nil, let last = behavior.states.last else {
+      return count
+    }
+    return max(count, last.number)
   }
 
   /// What was read, and what the verdict does not cover.
   package func coverage(variableMaximum: Int = .max) -> String {
-    let states =
-      Numerals.count(stateCount, "state")
-      + (behavior.qualifier.map { " of \(VisibleText.escaped($0))" } ?? "")
-    let read = "Read \(states) (--details)."
+    let qualifier = behavior.qualifier.map { " of \(VisibleText.escaped($0))" } ?? ""
+    let states = Numerals.count(stateCount, "state") + qualifier
     if behavior.hasNoServers {
       return "Read \(states). --details has all steps, and a mapping if this is Raft."
     }
-    let unused = behavior.unusedVariables.map { VisibleText.escaped($0) }
-    let rest = unused.count > variableMaximum ? " and \(unused.count - variableMaximum) more" : ""
-    let open = report.properties.filter { $0.status == .notObservable }.map(\.kind)
-    let main = open.filter(PropertyKind.guarantees.contains).map(\.name)
-    let other = main.isEmpty ? "" : "other "
-    let others = Numerals.count(open.count - main.count, "\(other)property", "\(other)properties")
     return Self.paragraph([
-      words.uncheckedQuorums, read,
-      behavior.droppedStates == 0
-        ? nil : "The search for the wrong step omits \(Numerals.grouped(behavior.droppedStates)) of them.",
-      unused.isEmpty
-        ? nil : "Ignored variables: \(unused.prefix(variableMaximum).joined(separator: ", "))\(rest).",
-      open.isEmpty || report.verdict == .violates || report.lacksGuarantees
-        ? nil
-        : "Could not check \(Numerals.list(main + (open.count > main.count ? [others] : []), "or")).",
+      words.uncheckedQuorums, "Read \(states) (--details).", droppedStates,
+      ignoredVariables(maximum: variableMaximum), uncheckedProperties,
     ])
   }
+
+  private var droppedStates: String? {
+    guard behavior.droppedStates != 0 else { return nil }
+    return "The search for the wrong step omits \(Numerals.grouped(behavior.droppedStates)) of them."
+  }
+
+  private func ignoredVariables(maximum: Int) -> String? {
+    let unused = behavior.unusedVariables.map { VisibleText.escaped($0) }
+    guard !unused.isEmpty else { return nil }
+    let rest = unused.count > maximum ? " and \(unused.count - maximum) more" : ""
+    return "Ignored variables: \(unused.prefix(maximum).joined(separator: ", "))\(rest)."
+  }
+
+  /// Names the properties of Figure 3 that could not be checked, and counts the others.
+  private var uncheckedProperties: String? {
+    guard report.verdict != .violates, !report.lacksGuarantees else { return nil }
+    let unchecked = report.properties.filter { $0.status == .notObservable }.map(\.kind)
+    guard !unchecked.isEmpty else { return nil }
+    var names = unchecked.filter(PropertyKind.guarantees.contains).map(\.name)
+    let otherCount = unchecked.count - names.count
+    if otherCount > 0 {
+      let other = names.isEmpty ? "" : "other "
+      names.append(Numerals.count(otherCount, "\(other)property", "\(other)properties"))
+    }
+    return "Could not check \(Numerals.list(names, "or"))."
+  }
+
+  // MARK: - Other forms
 
   /// The result on one line, for a table of many runs.
   package var summary: String {
@@ -261,7 +307,8 @@ package struct BehaviorAccount {
 
   /// A step on one line: `State 14, Restart(n1): n1 restarts.`.
   package func sentence(_ state: BehaviorState) -> String {
-    "State \(state.number)\(words.label(of: state).map { ", \($0)" } ?? ""): \(words.sentence(of: state))"
+    let label = words.label(of: state).map { ", \($0)" } ?? ""
+    return "State \(state.number)\(label): \(words.sentence(of: state))"
   }
 
   /// The whole account as unwrapped lines.
@@ -273,13 +320,15 @@ package struct BehaviorAccount {
 
   /// The state at a position, with its action; `file:line` if the position is in no state of this behavior.
   package func place(of position: SourcePosition) -> String {
-    behavior.states.first { $0.position == position }.map { place(ofState: $0.number) }
-      ?? words.sentences.location(position)
+    guard let state = behavior.states.first(where: { $0.position == position }) else {
+      return words.sentences.location(position)
+    }
+    return place(ofState: state.number)
   }
 
   private func place(ofState number: Int) -> String {
-    "state \(number)"
-      + (words[number].flatMap(words.action).map { " (\(VisibleText.escaped($0.name)))" } ?? "")
+    guard let action = words[number].flatMap(words.action) else { return "state \(number)" }
+    return "state \(number) (\(VisibleText.escaped(action.name)))"
   }
 
   private static func paragraph(_ sentences: [String?]) -> String {
