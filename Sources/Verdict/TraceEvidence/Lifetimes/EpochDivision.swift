@@ -1,6 +1,9 @@
 package import TraceCore
 
 /// Puts the spans of each server of one cluster in order, and divides them into epochs where its state does not continue.
+///
+/// A span is the lines of one server in one file between two starts. `ResetJudge` decides at each span whether the state continues,
+/// and `GroupDecision` joins the epochs of all servers into the lifetimes of clusters. `RecreatedClusterTests` tests it.
 struct EpochDivision {
   /// The epochs of one server are adjacent and in order.
   private(set) var epochs: [ServerEpoch] = []
@@ -8,55 +11,47 @@ struct EpochDivision {
   private let spans: [ServerSpan]
   private let symbols: TraceSymbols
   private let hasForcedRecovery: Bool
-  /// A start without state may begin another run, unless its process begins above this term.
-  private var repeatedTerm: Term?
+  private var judge: ResetJudge
 
-  /// What a server is known to have had so far in its current epoch.
-  private struct State {
-    var hasRun = false
-    var highestTerm = Term.zero
-    var durableTerm = Term.zero
-    var commit = LogIndex.zero
-    var endTime = Int64.min
-
-    mutating func advance(past span: ServerSpan) {
-      // A process that only started blank has nothing to lose, unless its steps may be missing.
-      let hasStayedBlank = span.dialect.isReadAsWritten && span.beginning == .blank && !span.hasSteps
-      hasRun = hasRun || span.hasRun && !hasStayedBlank
-      highestTerm = max(highestTerm, span.highestTerm)
-      durableTerm = max(durableTerm, span.highestLedTerm, span.recoveredTerm ?? .zero)
-      if span.recoveredIndex != nil, let index = span.commit?.index {
-        commit = min(index, span.recoveredIndex ?? index)
-      }
-      endTime = max(endTime, span.last.time ?? .min)
-    }
-  }
+  private typealias ServerSpans = (server: ServerID, spans: [Int])
 
   /// - Parameter numbers: the spans of the cluster, in the order of their creation.
   init(_ numbers: [Int], of spans: [ServerSpan], _ symbols: TraceSymbols) {
     self.spans = spans
     self.symbols = symbols
     hasForcedRecovery = numbers.contains { spans[$0].beginning.isForced }
+    judge = ResetJudge(symbols: symbols)
     let byServer = Dictionary(grouping: numbers) { symbols.canonical(spans[$0].key.server) }
-    let servers = byServer.sorted { NaturalOrder.isBefore(symbols[$0.key], symbols[$1.key]) }.map {
-      (server: $0.key, spans: inOrder($0.value))
-    }
-    repeatedTerm = mayRepeatRun(servers.map(\.spans)) ? Term(.max) : repeatedFirstTerm(servers.map(\.spans))
+    let byName = byServer.sorted { NaturalOrder.isBefore(symbols[$0.key], symbols[$1.key]) }
+    let servers = byName.map { (server: $0.key, spans: inOrder($0.value)) }
+    let spansByServer = servers.map(\.spans)
+    judge.repeatedTerm = mayRepeatRun(spansByServer) ? Term(.max) : repeatedFirstTerm(spansByServer)
     for (server, own) in servers { divide(own, of: server, otherStarts: nil) }
-    let resets = epochs.compactMap(\.reset)
+
+    // The resets of some servers put the plain restarts of the others in doubt.
+    if hidesBlankStarts(among: numbers) {
+      divideAgain(servers, otherStarts: .possible)
+      for i in epochs.indices {
+        epochs[i].mayHideBlankStart = epochs[i].spans.first(where: \.hasRun)?.beginning == .silent
+      }
+    } else if epochs.contains(where: { $0.reset?.isForced == true }) {
+      divideAgain(servers, otherStarts: .restart)
+    }
+  }
+
+  /// Whether no start is logged as blank, although a lower term or two leaders of one term suggest that one was.
+  private func hidesBlankStarts(among numbers: [Int]) -> Bool {
     let logsBlankStarts = numbers.contains { [.blank, .restored].contains(spans[$0].beginning) }
-    let hidesBlankStarts =
-      !logsBlankStarts && (resets.contains(.lowerTerm) || Self.isContested(epochs, symbols))
-    let otherStarts: ServerEpoch.Reset? =
-      hidesBlankStarts ? .possible : resets.contains(where: \.isForced) ? .restart : nil
-    guard let otherStarts else { return }
+    guard !logsBlankStarts else { return false }
+    return epochs.contains { $0.reset == .lowerTerm } || Self.isContested(epochs, symbols)
+  }
+
+  /// - Parameter otherStarts: the reset at each restart of the servers that have shown none.
+  private mutating func divideAgain(_ servers: [ServerSpans], otherStarts: ServerEpoch.Reset) {
     let withReset = Set(epochs.filter { $0.reset != nil }.map(\.server))
     epochs = []
     for (server, own) in servers {
       divide(own, of: server, otherStarts: withReset.contains(server) ? nil : otherStarts)
-    }
-    for i in epochs.indices where hidesBlankStarts {
-      epochs[i].mayHideBlankStart = epochs[i].spans.first(where: \.hasRun)?.beginning == .silent
     }
   }
 
@@ -71,15 +66,17 @@ struct EpochDivision {
 
   /// The term of a trace's first campaign, if all servers start again without passing it, and one campaigns in it again.
   private func repeatedFirstTerm(_ spansByServer: [[Int]]) -> Term? {
-    guard spansByServer.count > 1,
-      spansByServer.allSatisfy({ $0.count > 1 && spans[$0[0]].isFromOwnTrace(symbols) }),
-      let first = spansByServer.compactMap({ spans[$0[0]].firstCandidacy }).min()
-    else { return nil }
-    let restarts = spansByServer.map { own in
-      own.dropFirst().map { spans[$0] }.filter { $0.beginning == .silent && $0.firstTerm ?? .zero <= first }
+    guard spansByServer.count > 1 else { return nil }
+    let areAllRestarted = spansByServer.allSatisfy { $0.count > 1 && spans[$0[0]].isFromOwnTrace(symbols) }
+    guard areAllRestarted, let first = spansByServer.compactMap({ spans[$0[0]].firstCandidacy }).min() else {
+      return nil
     }
+    let restarts = spansByServer.map { own in
+      own.dropFirst().map { spans[$0] }.filter { $0.beginning == .silent && $0.firstTerm.mayBeAtMost(first) }
+    }
+    guard !restarts.contains(where: \.isEmpty) else { return nil }
     let repeatsCampaign = restarts.joined().contains { $0.firstCandidacy == first }
-    return repeatsCampaign && !restarts.contains(where: \.isEmpty) ? first : nil
+    return repeatsCampaign ? first : nil
   }
 
   /// Whether the logs of a deployed system show two leaders of one term, which two lifetimes would explain.
@@ -98,21 +95,31 @@ struct EpochDivision {
   /// Orders a server's files by its own timestamps, or else by its terms; dumps of its disk come last.
   private func inOrder(_ numbers: [Int]) -> [Int] {
     let logged = numbers.filter { !spans[$0].isDurable }
+    let dumps = numbers.filter { spans[$0].isDurable }
     let files = Dictionary(grouping: logged) { spans[$0].key.file }.values.sorted { $0[0] < $1[0] }
-    guard files.count > 1 else { return logged + numbers.filter { spans[$0].isDurable } }
+    guard files.count > 1 else { return logged + dumps }
+    let isTimed = files.allSatisfy { firstTime(of: $0) != nil }
     var ranks: [Int: Int64] = [:]
-    let isTimed = files.allSatisfy { $0.contains { spans[$0].first.time ?? spans[$0].last.time != nil } }
-    for own in files {
-      let firstTerm = own.lazy.compactMap { spans[$0].firstTerm }.first ?? .zero
-      var rank = spans[own[0]].beginning == .blank ? -1 : Int64(clamping: firstTerm.rawValue)
-      if isTimed { rank = own.lazy.compactMap { spans[$0].first.time ?? spans[$0].last.time }.first ?? .min }
-      for span in own {
-        if isTimed { rank = max(rank, spans[span].first.time ?? .min) }
+    for file in files {
+      var rank = isTimed ? firstTime(of: file) ?? .min : rankByTerm(of: file)
+      for span in file {
+        // The spans of one file keep their order, even if its clock goes back.
+        if isTimed, let time = spans[span].first.time { rank = max(rank, time) }
         ranks[span] = rank
       }
     }
-    return files.flatMap { $0 }.sorted { ranks[$0] ?? 0 < ranks[$1] ?? 0 }
-      + numbers.filter { spans[$0].isDurable }
+    return files.flatMap { $0 }.sorted { ranks[$0, default: 0] < ranks[$1, default: 0] } + dumps
+  }
+
+  private func firstTime(of file: [Int]) -> Int64? {
+    file.lazy.compactMap { spans[$0].first.time ?? spans[$0].last.time }.first
+  }
+
+  /// A file that begins with a blank start comes first, and the others follow by their first terms.
+  private func rankByTerm(of file: [Int]) -> Int64 {
+    if spans[file[0]].beginning == .blank { return -1 }
+    let firstTerm = file.lazy.compactMap { spans[$0].firstTerm }.first ?? .zero
+    return Int64(clamping: firstTerm.rawValue)
   }
 
   /// The number of first spans in which a new server runs a cluster of its own and then starts as a member of this one.
@@ -123,82 +130,58 @@ struct EpochDivision {
 
   /// - Parameter otherStarts: the reset at each restart that shows none; nil if such a restart continues the epoch.
   private mutating func divide(_ own: [Int], of server: ServerID, otherStarts: ServerEpoch.Reset?) {
-    var state = State()
+    var state = ResetJudge.State()
     // These starts would otherwise be taken for those that follow the recovery.
     let joining = hasForcedRecovery ? spansOfJoining(own) : 0
     for (i, number) in own.enumerated() {
       let span = spans[number]
-      if i < joining { state = State() }
-      var reset = reset(at: span, after: i > 0 ? spans[own[i - 1]] : nil, state)
-      if reset == nil, state.hasRun, !span.isDurable,
-        span.beginning == .silent || span.beginning == .recovered && otherStarts == .restart
-      {
-        reset = otherStarts
-      }
+      if i < joining { state = ResetJudge.State() }
+      let previous = i > 0 ? spans[own[i - 1]] : nil
+      var reset = judge.reset(at: span, after: previous, state)
+      if reset == nil, state.hasRun, span.mayHide(otherStarts) { reset = otherStarts }
       if i == 0 {
         epochs.append(ServerEpoch(of: server, reset: reset, previous: nil))
-      } else if reset != nil, !state.hasRun {
-        epochs[epochs.count - 1].reset =
-          epochs[epochs.count - 1].reset.flatMap { $0.isForced ? $0 : nil } ?? reset
-      } else if reset != nil, !isCopy(span) {
-        epochs[epochs.count - 1].isLast = false
-        epochs.append(ServerEpoch(of: server, reset: reset, previous: epochs.count - 1))
-        epochs[epochs.count - 1].generation =
-          epochs[epochs.count - 2].generation + (reset == .restart ? 0 : 1)
-        state = State()
+      } else if let reset, !state.hasRun {
+        // The epoch has had nothing to lose, so it goes on; a forced recovery remains its reason.
+        if epochs[epochs.count - 1].reset?.isForced != true { epochs[epochs.count - 1].reset = reset }
+      } else if let reset, !isCopy(span) {
+        beginEpoch(of: server, at: reset)
+        state = ResetJudge.State()
       }
       epochs[epochs.count - 1].append(span, number: number)
       state.advance(past: span)
     }
   }
 
+  /// Ends the server's current epoch, and begins its next.
+  private mutating func beginEpoch(of server: ServerID, at reset: ServerEpoch.Reset) {
+    let previous = epochs.count - 1
+    epochs[previous].isLast = false
+    var epoch = ServerEpoch(of: server, reset: reset, previous: previous)
+    epoch.generation = epochs[previous].generation + (reset == .restart ? 0 : 1)
+    epochs.append(epoch)
+  }
+
   /// Whether another file has the line that begins the current epoch too.
   private func isCopy(_ span: ServerSpan) -> Bool {
-    epochs[epochs.count - 1].spans.contains {
-      $0.beginning == span.beginning && $0.key.file != span.key.file && $0.first.time == span.first.time
+    epochs[epochs.count - 1].spans.contains { other in
+      guard other.key.file != span.key.file else { return false }
+      return other.beginning == span.beginning && other.first.time == span.first.time
     }
-  }
-
-  /// Whether another part of a start's file goes on after the start, so that its terms are not known to precede it.
-  private func surrounds(_ selection: ServerSpan, start: ServerSpan) -> Bool {
-    guard selection.key.file != start.key.file, selection.beginning == .unseen,
-      let end = selection.last.time, let time = start.first.time
-    else { return false }
-    return end > time && symbols[selection.key.file] == symbols[start.key.file]
-  }
-
-  private func reset(at span: ServerSpan, after previous: ServerSpan?, _ state: State) -> ServerEpoch.Reset? {
-    guard !span.isDurable else { return nil }
-    switch span.beginning {
-    case .forcedCluster: return .forcedCluster
-    case .forcedMembership: return .forcedMembership
-    case .groupReused: return nil
-    case .restored where span.isFromOwnTrace(symbols): return nil
-    case .blank, .restored:
-      guard state.hasRun else { return span.beginning == .restored ? .restored : nil }
-      if let previous, surrounds(previous, start: span) { return nil }
-      // A server that restarts in term 1 after being in term 1 has lost nothing.
-      guard state.highestTerm > span.recoveredTerm ?? .zero || state.highestTerm == .zero else { return nil }
-      return span.beginning == .blank ? .blank : .restored
-    case .silent, .unseen, .recovered: break
-    }
-    guard let previous, state.hasRun else { return nil }
-    let isSameFile = previous.key.file == span.key.file
-    // Files that cover the same period show the same terms again.
-    guard isSameFile || span.first.time.map({ $0 > state.endTime && state.endTime > .min }) == true else {
-      return nil
-    }
-    let isLower = span.firstTerm.map { $0 < state.highestTerm } ?? false
-    let repeatsRun = repeatedTerm.map { span.firstTerm ?? .zero <= $0 } ?? false
-    if span.beginning == .silent { return isLower || repeatsRun ? .lowerTerm : nil }
-    guard symbols.hasServerLogs, span.dialect.isFromDeployedSystem else { return nil }
-    if span.beginning == .unseen { return isLower && !isSameFile ? .lowerTerm : nil }
-    let hasLostTerm = span.firstTerm.map { $0 < state.durableTerm } ?? false
-    return hasLostTerm || span.recoveredIndex.map({ $0 < state.commit }) == true ? .rollback : nil
   }
 }
 
 extension ServerSpan {
+  /// Whether it begins with a restart at which such a reset would not show.
+  fileprivate func mayHide(_ reset: ServerEpoch.Reset?) -> Bool {
+    guard !isDurable else { return false }
+    switch beginning {
+    case .silent: return true
+    case .recovered: return reset == .restart
+    default: return false
+    }
+  }
+
   /// Whether a program's author has recorded it to have the program checked.
   func isFromOwnTrace(_ symbols: TraceSymbols) -> Bool {
     !symbols.hasServerLogs && !dialect.isFromDeployedSystem
@@ -208,7 +191,8 @@ extension ServerSpan {
 extension SourceDialect {
   /// Whether printed states are declared to show every step, and so one run.
   package func declaresOneRun(_ symbols: TraceSymbols) -> Bool {
-    isFromPrints && coverage == .whole && !symbols.hasServerLogs
+    guard isFromPrints, coverage == .whole else { return false }
+    return !symbols.hasServerLogs
   }
 
   /// Whether operators set up, replace and restore the source's servers, which a test of an implementation does not.

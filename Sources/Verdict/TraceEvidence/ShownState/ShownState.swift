@@ -12,6 +12,9 @@ package import TraceCore
 ///   campaign, a removal or a restart.
 ///
 /// The end of the log and the commit index stay unknown unless the caller passes the server's `CarriedLog` with each event.
+///
+/// `follow` takes a server's events in order. This file decides what each event shows; `ShownElectionState` keeps the term, the role,
+/// the vote and the leader consistent. `ShownStateTests` and `OneStateTests` test it.
 package struct ShownState: Sendable, BitwiseCopyable {
   /// Whether the process runs; unknown until a line shows a start or an end.
   package private(set) var isRunning: Observed<Bool> = .unknown
@@ -100,8 +103,9 @@ package struct ShownState: Sendable, BitwiseCopyable {
 
   /// Whether nothing is known about the process, its role, its term, its vote or its log.
   package var isBlank: Bool {
-    !isRunning.isKnown && !role.isKnown && term == .unknown && !votedFor.isKnown
-      && hasSameLog(as: ShownState())
+    guard !isRunning.isKnown, !role.isKnown else { return false }
+    guard term == .unknown, !votedFor.isKnown else { return false }
+    return hasSameLog(as: ShownState())
   }
 
   /// Whether a value is known that differs from that of an earlier state; a value that only became uncertain does not count.
@@ -109,23 +113,37 @@ package struct ShownState: Sendable, BitwiseCopyable {
     func isNew<Value: Equatable>(_ now: Observed<Value>, _ then: Observed<Value>) -> Bool {
       now.isKnown && now != then
     }
-    return isNew(isRunning, earlier.isRunning) || isRemoved != earlier.isRemoved || isNew(role, earlier.role)
-      || isNew(votedFor, earlier.votedFor) || isNew(lastLogTerm, earlier.lastLogTerm)
-      || term.showsNews(since: earlier.term) || lastLogIndex.showsNews(since: earlier.lastLogIndex)
-      || commitIndex.showsNews(since: earlier.commitIndex)
+    if isNew(isRunning, earlier.isRunning) { return true }
+    if isRemoved != earlier.isRemoved { return true }
+    if isNew(role, earlier.role) { return true }
+    if isNew(votedFor, earlier.votedFor) { return true }
+    if isNew(lastLogTerm, earlier.lastLogTerm) { return true }
+    if term.showsNews(since: earlier.term) { return true }
+    if lastLogIndex.showsNews(since: earlier.lastLogIndex) { return true }
+    return commitIndex.showsNews(since: earlier.commitIndex)
   }
 
   /// Whether both can describe the same state.
   package func agrees(with other: ShownState) -> Bool {
-    isRunning.agrees(with: other.isRunning) && isRemoved == other.isRemoved && role.agrees(with: other.role)
-      && term.agrees(with: other.term) && votedFor.agrees(with: other.votedFor)
-      && lastLogIndex.agrees(with: other.lastLogIndex) && lastLogTerm.agrees(with: other.lastLogTerm)
-      && commitIndex.agrees(with: other.commitIndex)
+    guard isRunning.agrees(with: other.isRunning),
+      isRemoved == other.isRemoved,
+      role.agrees(with: other.role),
+      term.agrees(with: other.term),
+      votedFor.agrees(with: other.votedFor),
+      lastLogIndex.agrees(with: other.lastLogIndex),
+      lastLogTerm.agrees(with: other.lastLogTerm),
+      commitIndex.agrees(with: other.commitIndex)
+    else { return false }
+    return true
   }
 
+  // MARK: - Lines and their values
+
+  /// Loosens what may have changed since the previous line.
   @inline(__always)
   private mutating func beginLine(of event: TraceEvent, _ dialect: SourceDialect) {
-    if line != event.position || event.isUnseen {
+    let isNewLine = line != event.position || event.isUnseen
+    if isNewLine {
       if dialect.isComplete {
         election.beginLine(showsMessages: dialect.showsMessages)
       } else if !isStopped {
@@ -200,19 +218,26 @@ package struct ShownState: Sendable, BitwiseCopyable {
     let members = symbols[id].voters + symbols[id].outgoingVoters + symbols[id].learners
     guard !members.isEmpty else { return }
     let isListed = members.contains { symbols.canonical($0) == symbols.canonical(server) }
-    isRemoved = !isListed && (wasListed || isRemoved)
-    wasListed = wasListed || isListed
+    if isListed {
+      isRemoved = false
+      wasListed = true
+    } else if wasListed {
+      isRemoved = true
+    }
   }
 
   private mutating func learn(
     _ leader: ServerID, as server: ServerID, keepsRole: Bool, _ symbols: TraceSymbols?
   ) {
-    if leader != server, symbols.map({ $0.canonical(leader) != $0.canonical(server) }) ?? true {
+    let isItself = leader == server || symbols.map { $0.canonical(leader) == $0.canonical(server) } == true
+    if !isItself {
       election.follow(leader, keepsRole: keepsRole)
     } else if !keepsRole {
       election.assume(.leader, as: server, isChange: false)
     }
   }
+
+  // MARK: - Steps
 
   private mutating func apply(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols?) {
     let isBefore = event.observation.moment == .before
@@ -221,7 +246,10 @@ package struct ShownState: Sendable, BitwiseCopyable {
     case .stop, .crash: isRunning = .known(false)
     case .campaignStarted: if isBefore { announceCampaign(event, dialect) }
     case .roleChanged(let role):
-      if role == .leader || role == .candidate || role == .preCandidate { resume() }
+      switch role {
+      case .leader, .candidate, .preCandidate: resume()
+      case .follower, .learner: break
+      }
       election.assume(role, as: event.server, isChange: true)
     case .voteDecided(let vote): decide(vote, event)
     case .leaderObserved(let leader):
@@ -235,20 +263,24 @@ package struct ShownState: Sendable, BitwiseCopyable {
     case .configurationProposed(let change):
       guard dialect.configurationUse == .onAppend, !dialect.isComplete else { return }
       use(change.configuration, as: event.server, symbols)
-    case .troubleReported(let report):
-      switch report.trouble {
-      case .panic: isRunning = .known(false)
-      case .leaderLost: election.loseLeader()
-      case .memberAdded, .memberRemoved:
-        // A report with a log index shows only a request, which may have been rejected.
-        guard let symbols, !report.index.isKnown else { return }
-        let isOwn = symbols.canonical(report.peer.value ?? event.server) == symbols.canonical(event.server)
-        if isOwn { isRemoved = report.trouble == .memberRemoved }
-      default: break
-      }
+    case .troubleReported(let report): take(report, of: event.server, symbols)
     case .serverNamed, .messageDropped, .messageDuplicated, .persisted, .snapshotTaken, .clientCalled,
       .clientReturned, .leaseHeld, .observed, .entriesAppended, .logTruncated, .committed, .applied:
       break
+    }
+  }
+
+  @inline(__always)
+  private mutating func take(_ report: TroubleReport, of server: ServerID, _ symbols: TraceSymbols?) {
+    switch report.trouble {
+    case .panic: isRunning = .known(false)
+    case .leaderLost: election.loseLeader()
+    case .memberAdded, .memberRemoved:
+      // A report with a log index shows only a request, which may have been rejected.
+      guard let symbols, !report.index.isKnown else { return }
+      let isOwn = symbols.canonical(report.peer.value ?? server) == symbols.canonical(server)
+      if isOwn { isRemoved = report.trouble == .memberRemoved }
+    default: break
     }
   }
 
@@ -258,48 +290,59 @@ package struct ShownState: Sendable, BitwiseCopyable {
     if let after = event.termAfter {
       guard vote.term.value.mayEqual(after) else { return }
     } else if let term = vote.term.value {
-      guard election.enterUnlessOlder(term, vote.candidate == event.server ? .ownCampaign : .otherServer)
-      else { return }
+      let isOwnVote = vote.candidate == event.server
+      guard election.enterUnlessOlder(term, isOwnVote ? .ownCampaign : .otherServer) else { return }
     } else {
       election.doubtTerm()
     }
     election.setVote(vote.candidate)
   }
 
+  // MARK: - Messages
+
   /// A message carries its sender's term, unless it is about a pre-vote.
   ///
   /// Its type can show the sender's role.
   private mutating func send(_ message: Message, _ event: TraceEvent) {
-    /// Whether the server is in the message's term, and did not only send it late.
-    func isCurrent(_ state: inout ShownElectionState, _ source: ShownElectionState.TermSource) -> Bool {
-      guard let term = message.term.value else { return false }
-      if let own = event.observation.currentTerm.value, own == term || event.termAfter != nil {
-        return own == term
-      }
-      return state.enterUnlessOlder(term, source)
-    }
+    let statesRole = event.observation.role.isKnown
+    let wasCandidate = election.role == .known(.candidate)
     switch message.body {
     case .requestVoteRequest:
-      let wasCandidate = election.role == .known(.candidate) && message.term.value == term.lowerBound
-      if isCurrent(&election, .ownCampaign) {
-        if !election.role.isKnown { election.assume(.candidate, as: event.server, isChange: false) }
-        if !wasCandidate, !event.observation.role.isKnown { impliedCampaign = message.term.value }
-      }
+      let continuesCampaign = wasCandidate && message.term.value == term.lowerBound
+      guard enterTerm(ofSent: message, event, .ownCampaign) else { return }
+      if !election.role.isKnown { election.assume(.candidate, as: event.server, isChange: false) }
+      if !continuesCampaign, !statesRole { impliedCampaign = message.term.value }
     case .appendEntriesRequest, .installSnapshotRequest, .timeoutNow:
       let isNewTerm = message.term.value != term.lowerBound
-      let hasWon =
-        election.role == .known(.candidate) && impliedCampaign == message.term.value
-        && !event.observation.role.isKnown
-      guard isCurrent(&election, .ownCampaign), isNewTerm || !election.role.isKnown || hasWon else { return }
+      let winsImpliedCampaign = wasCandidate && impliedCampaign == message.term.value
+      guard enterTerm(ofSent: message, event, .ownCampaign) else { return }
+      // A role that a line has shown in this term outranks the message, which may have been sent late.
+      let keepsRole = election.role.isKnown && !isNewTerm
+      if keepsRole, statesRole || !winsImpliedCampaign { return }
       election.assume(.leader, as: event.server, isChange: false)
     case .requestVoteResponse(let response):
-      guard isCurrent(&election, .unspecified), response.voteGranted == .known(true),
-        let candidate = message.destination.value
-      else { return }
+      guard enterTerm(ofSent: message, event, .unspecified) else { return }
+      guard response.voteGranted == .known(true), let candidate = message.destination.value else { return }
       election.setVote(candidate)
-    case .appendEntriesResponse, .installSnapshotResponse: _ = isCurrent(&election, .unspecified)
+    case .appendEntriesResponse, .installSnapshotResponse: _ = enterTerm(ofSent: message, event, .unspecified)
     case .preVoteRequest, .preVoteResponse, .readIndexRequest, .readIndexResponse: break
     }
+  }
+
+  /// Takes the term of a sent message, unless the line states the server's own.
+  ///
+  /// - Returns: whether the server is in that term, and did not only send the message late.
+  @inline(__always)
+  private mutating func enterTerm(
+    ofSent message: Message, _ event: TraceEvent, _ source: ShownElectionState.TermSource
+  ) -> Bool {
+    guard let sent = message.term.value else { return false }
+    if let own = event.observation.currentTerm.value {
+      if own == sent { return true }
+      // A term from before the step may have risen since.
+      if event.termAfter != nil { return false }
+    }
+    return election.enterUnlessOlder(sent, source)
   }
 
   /// A line that states the role before a message is handled leaves open when that role or its term ends.
@@ -307,9 +350,9 @@ package struct ShownState: Sendable, BitwiseCopyable {
     let stated = election
     receive(message, event, dialect)
     let precedesHandling = event.observation.moment == .before && event.observation.role.isKnown
-    guard precedesHandling, !dialect.isComplete, stated.role != election.role || stated.term != term else {
-      return
-    }
+    guard precedesHandling, !dialect.isComplete else { return }
+    let changesRoleOrTerm = stated.role != election.role || stated.term != term
+    guard changesRoleOrTerm else { return }
     election = stated
     election.forgetRole()
     election.doubtTerm()
@@ -321,12 +364,16 @@ package struct ShownState: Sendable, BitwiseCopyable {
   private mutating func receive(_ message: Message, _ event: TraceEvent, _ dialect: SourceDialect) {
     guard let shown = message.term.value else { return }
     // If the source shows the server's own term, that is used instead: the server may ignore the message.
-    let showsEffect = event.termAfter != nil || (dialect.isComplete && event.observation.currentTerm.isKnown)
+    let showsEachTerm = dialect.isComplete && event.observation.currentTerm.isKnown
+    let showsEffect = showsEachTerm || event.termAfter != nil
     let leads = election.role == .known(.leader)
+    let leadsInexactTerm = leads && !term.isExact
     switch message.body {
     case .appendEntriesRequest, .installSnapshotRequest:
       guard message.source != event.server else { return }
-      if !showsEffect, !leads || term != .unknown { election.enterUnlessOlder(shown, .otherServer) }
+      // The request may be older than a leadership whose term is not known.
+      let leadsUnknownTerm = leads && term == .unknown
+      if !showsEffect, !leadsUnknownTerm { election.enterUnlessOlder(shown, .otherServer) }
       guard term == .exactly(shown), election.role != .known(.leader) else { return }
       election.follow(message.source, keepsRole: showsEffect && dialect.isComplete)
     case .requestVoteResponse(let response) where response.voteGranted == .known(true):
@@ -337,13 +384,12 @@ package struct ShownState: Sendable, BitwiseCopyable {
       } else {
         election.reach(shown)
       }
-    case .appendEntriesResponse(let response)
-    where response.success == .known(true) && leads && !term.isExact:
+    case .appendEntriesResponse(let response) where response.success == .known(true) && leadsInexactTerm:
       election.enterUnlessOlder(shown, .ownCampaign)
     case .requestVoteResponse, .appendEntriesResponse, .installSnapshotResponse:
+      guard !showsEffect, term.lowerBound.isKnownBelow(shown) else { return }
       // An answer to a campaign or a leadership whose term is not known may be in that very term.
-      guard !showsEffect, let own = term.lowerBound, own < shown, term.isExact || !(leads || isCampaigning)
-      else { return }
+      if !term.isExact, leads || isCampaigning { return }
       election.enter(shown, .otherServer)
     case .requestVoteRequest, .preVoteRequest, .preVoteResponse, .timeoutNow, .readIndexRequest,
       .readIndexResponse:
@@ -355,9 +401,17 @@ package struct ShownState: Sendable, BitwiseCopyable {
 /// Two states are equal if they show the same values, whichever lines they come from.
 extension ShownState: Hashable {
   package static func == (a: ShownState, b: ShownState) -> Bool {
-    a.isRunning == b.isRunning && a.isRemoved == b.isRemoved && a.term == b.term && a.role == b.role
-      && a.isCampaigning == b.isCampaigning && a.votedFor == b.votedFor && a.leader == b.leader
-      && a.hasSameLog(as: b) && a.configuration == b.configuration
+    guard a.isRunning == b.isRunning,
+      a.isRemoved == b.isRemoved,
+      a.term == b.term,
+      a.role == b.role,
+      a.isCampaigning == b.isCampaigning,
+      a.votedFor == b.votedFor,
+      a.leader == b.leader,
+      a.hasSameLog(as: b),
+      a.configuration == b.configuration
+    else { return false }
+    return true
   }
 
   package func hash(into hasher: inout Hasher) {
