@@ -2,10 +2,14 @@ import SafetyRules
 import TraceCore
 
 /// Says who the voters of a group were at a step: by `--voters`, by the trace, or else the servers that are shown.
+///
+/// Raft §6. It is made once for a `TermRecord`, and gives rules 3 and 6 their `Voters`. Wrong voters would make a correct quorum look
+/// short, so it answers nil if the members may have changed without a line, unless an assumption allows a guess. `VotersTests` tests it.
 struct Electorate: Sendable {
   /// The configurations that a model's server may be using in a state; none if they are unknown.
   typealias Lookup = @Sendable (ServerID, SourcePosition) -> [Configuration]
 
+  /// The voters that an option names or counts; nil if the lines show a configuration.
   private var declared: Voters?
   private var lookup: Lookup?
   /// One for each set of voters that the lines show.
@@ -23,33 +27,46 @@ struct Electorate: Sendable {
   init(_ record: TermRecord, _ symbols: TraceSymbols) {
     shown = record.coverage.named.union(record.servers).subtracting(record.coverage.learners).sorted()
     let all = record.configurations.sorted { $0.key.rawValue < $1.key.rawValue }.map(\.value)
-    configurations =
-      all.map {
-        Configuration(
-          voters: $0.voters.map(symbols.canonical), outgoingVoters: $0.outgoingVoters.map(symbols.canonical))
-      }.uniqued
+    let withCanonicalNames = all.map {
+      Configuration(
+        voters: $0.voters.map(symbols.canonical), outgoingVoters: $0.outgoingVoters.map(symbols.canonical))
+    }
+    configurations = withCanonicalNames.uniqued
     let members = Set(all.flatMap { $0.voters + $0.outgoingVoters + $0.learners }.map(symbols.canonical))
+    isInDoubt = symbols.run.guessesVoters || mayLackConfiguration(in: record, members: members)
+    if configurations.isEmpty { declared = declaredVoters(in: record, symbols) }
+  }
+
+  /// Whether some server may have used a configuration that no line shows.
+  ///
+  /// - Parameter members: the servers of all configurations that are shown.
+  private func mayLackConfiguration(in record: TermRecord, members: Set<ServerID>) -> Bool {
+    if record.kinds.hasUnrecordedChange { return true }
     let changesSilently = configurations.count > 1 && !record.kinds.hasConfigurationLines
-    let lacksOne = changesSilently || !record.showsInitialConfiguration
-    let hasStranger = shown.contains { !members.contains($0) && !record.printsConfigurations(of: $0) }
-    isInDoubt = record.kinds.hasUnrecordedChange || lacksOne || hasStranger
-    if symbols.run.guessesVoters { isInDoubt = true }
+    if changesSilently || !record.showsInitialConfiguration { return true }
+    // A server outside every shown configuration belongs to another one.
+    return shown.contains { !members.contains($0) && !record.printsConfigurations(of: $0) }
+  }
+
+  /// The voters by `--voters`, or else by `--every-step`.
+  private func declaredVoters(in record: TermRecord, _ symbols: TraceSymbols) -> Voters? {
     switch symbols.run.voters {
-    case _ where !configurations.isEmpty: break
-    case nil where symbols.run.declaresEveryStep:
+    case .count(let count)?: return .count(count, among: record.coverage.learners.union(shown).sorted())
+    case .names(let names)?: return .count(names.count, among: names.compactMap(symbols.knownServer).uniqued)
+    case nil:
+      guard symbols.run.declaresEveryStep else { return nil }
       // An excerpt may have no line of a voter that the whole input shows.
       let promised = symbols.run.declaredConfigurations[record.group].map { symbols[$0].voters } ?? []
       let voters = Set(shown + promised.map(symbols.canonical)).subtracting(record.coverage.learners).sorted()
-      declared = .count(voters.count, among: voters)
-    case nil: break
-    case .count(let count)?: declared = .count(count, among: record.coverage.learners.union(shown).sorted())
-    case .names(let names)?:
-      declared = .count(names.count, among: names.compactMap(symbols.knownServer).uniqued)
+      return .count(voters.count, among: voters)
     }
   }
 
   /// Whether the voters need no assumption.
-  var isDeclared: Bool { declared != nil || lookup != nil || !configurations.isEmpty && !isInDoubt }
+  var isDeclared: Bool {
+    if declared != nil || lookup != nil { return true }
+    return !configurations.isEmpty && !isInDoubt
+  }
 
   /// Whether the servers that count toward a quorum are voters.
   var isExact: Bool {
@@ -63,10 +80,12 @@ struct Electorate: Sendable {
     guard configurations.isEmpty else { return configurations(at: place, in: record, assumptions) }
     guard assumptions.contains(.voters) else { return nil }
     let present = shown.filter { !joinsLater($0, than: place, in: record) }
+    guard present.count > 1 else { return nil }
+    let assumesAllShown = !assumptions.isDisjoint(with: [.inference, .ending])
+    if assumesAllShown, present.count > 2 { return .count(present.count, among: present) }
     // An even number of servers may lack one that has no lines.
-    let showsAll = !assumptions.isDisjoint(with: [.inference, .ending])
-    let count = showsAll && present.count > 2 ? present.count : present.count | 1
-    return present.count > 1 ? .count(count, among: present) : nil
+    let oddCount = present.count | 1
+    return .count(oddCount, among: present)
   }
 
   /// Whether no server without lines can have led a term.
@@ -78,7 +97,8 @@ struct Electorate: Sendable {
       voters = named
     }
     let isAssumed = assumptions.contains(.voters) && configurations.isEmpty && shown.count > 2
-    return (isDeclared || isAssumed) && voters.allSatisfy { record.histories(of: $0).count == 1 }
+    guard isDeclared || isAssumed else { return false }
+    return voters.allSatisfy { record.histories(of: $0).count == 1 }
   }
 
   /// A server may report a configuration before or after it uses it, unless the line of the step states it.
@@ -86,23 +106,26 @@ struct Electorate: Sendable {
     -> Voters?
   {
     let isInferred = assumptions.contains(.inference)
-    let isStated =
-      record[place].statesConfiguration && assumptions.contains(.absence) && !record[place].followsDropped
-    let mayHaveChangedInGap = record[place].configuration == nil && record.histories[place.history].hasGap
-    guard !isInDoubt && !mayHaveChangedInGap || isInferred else { return nil }
+    let state = record[place]
+    let mayHaveChangedInGap = state.configuration == nil && record.histories[place.history].hasGap
+    let isUncertain = isInDoubt || mayHaveChangedInGap
+    if isUncertain, !isInferred { return nil }
+    let isStated = state.statesConfiguration && assumptions.contains(.absence) && !state.followsDropped
     guard configurations.count > 1, isStated || isInferred else { return .configurations(configurations) }
     let own = [place.previous, place].compactMap { $0.flatMap { record[$0].configuration } }
     return .configurations(own.compactMap { record.configurations[$0] })
   }
 
+  /// Whether a server first starts after a state, in a file whose lines of several servers alternate.
   private func joinsLater(_ server: ServerID, than place: TermRecord.Place, in record: TermRecord) -> Bool {
     guard let history = record.histories(of: server).sole, let first = record.histories[history].states.first
     else {
       return false
     }
-    let startsLater = first.position.file == record[place].position.file && first.rank > record[place].rank
-    let isInterleaved = record.histories[place.history].states.last?.rank ?? 0 > first.rank
-    return first.deed == .starts && startsLater && isInterleaved
+    guard first.deed == .starts, first.position.file == record[place].position.file else { return false }
+    let startsLater = first.rank > record[place].rank
+    let isInterleaved = (record.histories[place.history].states.last?.rank).isKnownAbove(first.rank)
+    return startsLater && isInterleaved
   }
 }
 
@@ -117,7 +140,8 @@ extension TermRecord {
   fileprivate var showsInitialConfiguration: Bool {
     histories.contains { history in
       guard let first = history.states.first(where: { $0.configuration != nil }) else { return false }
-      return first.statesConfiguration || first.term < offices.first?.term ?? Term(.max)
+      let firstLedTerm = offices.first?.term ?? Term(.max)
+      return first.statesConfiguration || first.term < firstLedTerm
     }
   }
 }

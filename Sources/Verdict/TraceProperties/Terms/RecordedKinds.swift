@@ -1,18 +1,36 @@
 import TraceCore
 
 /// What the lines of one group declare, and which kinds of support they record.
+///
+/// `TermRecord` notes each dialect and each event here, and the judges of the six rules ask whether a vote, a copy or a commit would have
+/// had a line. Each flag changes in one direction only, so the order of files does not matter: a guarantee holds if every input gives it,
+/// and a kind of line exists if any input has one.
 struct RecordedKinds: Sendable {
+  // MARK: - What every input declares
+
   private(set) var isOrdered = true
   private(set) var isReadAsWritten = true
+  private var declaresEveryEvent = true
+  private(set) var declaresEveryLine = true
+
+  // MARK: - What some input declares
+
   private(set) var declaresMessages = false
   private(set) var summarizesAppends = false
   private(set) var divergences: DivergenceSet = []
   /// Whether a program's author has not chosen the lines to record its steps, as in a server's log.
   private(set) var isIncidental = false
   private(set) var isGuess = false
+  private(set) var isFromPrints = false
+
+  // MARK: - The kinds of lines
+
+  /// Whether no line records an action other than a start or an end.
   private(set) var hasOnlyStates = true
   private(set) var hasRoleLines = false
+  /// Whether a line grants a vote to another server.
   private(set) var hasVoteLines = false
+  private var hasOwnVoteLines = false
   private(set) var hasVoteReplies = false
   private(set) var hasAppendLines = false
   private(set) var hasCommitLines = false
@@ -21,6 +39,9 @@ struct RecordedKinds: Sendable {
   /// Whether lines other than starts and snapshots show configurations, so that a change would have one.
   private(set) var hasConfigurationLines = false
   private(set) var snapshotConfigurations: Set<ConfigurationID> = []
+
+  // MARK: - What is missing
+
   /// Whether a server has entries that no line appended.
   var omitsEntries = false
   /// Where they are missing; empty if that is unknown.
@@ -28,11 +49,9 @@ struct RecordedKinds: Sendable {
   var hasUnrecordedChange = false
   /// The rank of the last line before the first gap.
   private(set) var firstGap: UInt64?
-  private var declaresEveryEvent = true
-  private(set) var declaresEveryLine = true
-  private(set) var isFromPrints = false
-  private var hasOwnVoteLines = false
   private var latestRank: UInt64 = 0
+
+  // MARK: - Questions
 
   /// Whether each step of a recorded kind has a line; `isComplete` does not say that states are printed after each step.
   var isComplete: Bool { hasOnlyStates ? declaresEveryLine : declaresEveryEvent }
@@ -41,16 +60,21 @@ struct RecordedKinds: Sendable {
   var hasLastLines: Bool { isComplete && (isOrdered || declaresEveryLine) }
 
   /// Whether the trace says that lines may be missing.
-  var deniesCompleteness: Bool { !declaresEveryEvent && !isComplete && !isReadAsWritten && !isFromPrints }
+  var deniesCompleteness: Bool {
+    if declaresEveryEvent || isComplete { return false }
+    // These inputs say nothing either way.
+    return !isReadAsWritten && !isFromPrints
+  }
 
   func mayOmitEntries(of server: ServerID, at line: SourcePosition) -> Bool {
-    omitsEntries && (omissions.isEmpty || omissions.mayFollow(line, of: server))
+    guard omitsEntries else { return false }
+    return omissions.isEmpty || omissions.mayFollow(line, of: server)
   }
 
   var hasReplies: Bool { hasVoteReplies || hasAcknowledgements || declaresMessages }
 
   /// Whether the absence of a line is a reason to suspect a step.
-  var isDeliberate: Bool { !isIncidental && (hasOnlyStates || !isFromPrints) }
+  var isDeliberate: Bool { !isIncidental && !hasPrintedSteps }
 
   /// Whether a program prints its steps, so that its lines can contradict a step, although their absence says nothing.
   var hasPrintedSteps: Bool { !isIncidental && isFromPrints && !hasOnlyStates }
@@ -60,31 +84,40 @@ struct RecordedKinds: Sendable {
     divergences.contains(.rollsBackAtElection) || divergences.contains(.rollsBackAtStepDown)
   }
 
+  // MARK: - Noting
+
   /// A model's events come from its variables, so a vote for another server would have a line like a candidate's own.
-  mutating func noteModel() { hasVoteLines = hasVoteLines || hasOwnVoteLines }
+  mutating func noteModel() {
+    if hasOwnVoteLines { hasVoteLines = true }
+  }
 
   mutating func note(_ dialect: SourceDialect) {
-    isOrdered = isOrdered && dialect.isOrdered
-    isReadAsWritten = isReadAsWritten && dialect.isReadAsWritten
-    declaresEveryEvent = declaresEveryEvent && dialect.isComplete
-    declaresEveryLine = declaresEveryLine && dialect.coverage == .whole
-    declaresMessages = declaresMessages || dialect.showsMessages
+    if !dialect.isOrdered { isOrdered = false }
+    if !dialect.isReadAsWritten { isReadAsWritten = false }
+    if !dialect.isComplete { declaresEveryEvent = false }
+    if dialect.coverage != .whole { declaresEveryLine = false }
+
+    if dialect.showsMessages { declaresMessages = true }
     if dialect.summarizesAppends { summarizesAppends = true }
-    isIncidental = isIncidental || dialect.mixesClusters || dialect.reusesIdentities
-    isFromPrints = isFromPrints || dialect.isFromPrints
-    isGuess = isGuess || dialect.isGuess
+    if dialect.mixesClusters || dialect.reusesIdentities { isIncidental = true }
+    if dialect.isFromPrints { isFromPrints = true }
+    if dialect.isGuess { isGuess = true }
     divergences.formUnion(dialect.divergences)
   }
 
   mutating func note(_ event: TraceEvent) {
-    if event.isUnseen, event.isStart, event.observation.isEmpty { return firstGap = firstGap ?? latestRank }
+    // A gap arrives as a start that no line shows.
+    if event.isUnseen, event.isStart, event.observation.isEmpty {
+      if firstGap == nil { firstGap = latestRank }
+      return
+    }
     latestRank = event.position.rank
     if event.observation.configuration.isKnown, !event.isStart { hasConfigurationLines = true }
     switch event.kind {
     case .observed, .start, .stop, .crash, .serverNamed: return
-    case .voteDecided(let vote) where !vote.isPreVote && vote.candidate != event.server:
-      hasVoteLines = hasVoteLines || vote.isGranted
-    case .voteDecided(let vote) where !vote.isPreVote && vote.isGranted: hasOwnVoteLines = true
+    case .voteDecided(let vote):
+      guard vote.isGranted, !vote.isPreVote else { break }
+      if vote.candidate == event.server { hasOwnVoteLines = true } else { hasVoteLines = true }
     case .roleChanged: hasRoleLines = true
     case .entriesAppended: hasAppendLines = true
     case .committed: hasCommitLines = true

@@ -5,6 +5,9 @@ import TraceCore
 /// A leader commits in its own term, and any server that learns of the commit is in that term or a later one. So the term that a
 /// server shows together with a commit, or else the next that it shows, is such a bound. If no line is missing, so is
 /// its carried term, unless the tree has a later leader from which it may have learned of the commit.
+///
+/// It runs for every event. A bound that is too low would demand the entry of a leader that may lack it, which is a false alarm; one that
+/// is too high only checks less. `EntryTreeTests` and `LeaderCompletenessTests` test it.
 struct CommitReader {
   /// The commits that wait for a bound: the highest, and the highest whose entry is known.
   @Indirect private var unbounded: (highest: Commit?, known: Commit?) = (nil, nil)
@@ -13,8 +16,9 @@ struct CommitReader {
   @Indirect private var lostTerm: (term: Term, through: LogIndex)?
   /// The latest term of a snapshot that the server was given; a faulty server may keep older entries behind it.
   private var snapshotTerm = Term.zero
-  /// The highest term in its messages, and whether it has led that term.
-  private var messageTerm = (term: Term.zero, isLed: false)
+  /// The highest term in its messages.
+  private var messageTerm = Term.zero
+  private var leadsMessageTerm = false
   /// The last entry that it has sent as leader.
   private var lastSent = LogIndex.zero
   // What was added last, which most lines only repeat.
@@ -38,43 +42,56 @@ struct CommitReader {
     if case .clientReturned(let answer) = event.kind { add(answer, event, context, &tree) }
   }
 
+  /// Notes the highest write that a leader has answered in its term, which it must have committed.
   private func add(
     _ answer: ClientOperation, _ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree
   ) {
-    let showsEachMessage = context.dialect.showsMessages && context.dialect.showsEveryOperation
-    let led =
-      context.state.ledTerm(after: event) ?? (showsEachMessage && messageTerm.isLed ? messageTerm.term : nil)
-    guard let led, answer.outcome == .known(.succeeded), answer.action == .known(.write) || answer.isAppend,
-      answer.index.value ?? .zero > tree.answers[led]?.value.index.value ?? .zero
-    else { return }
+    guard let led = ledTerm(after: event, context), answer.outcome == .known(.succeeded) else { return }
+    guard answer.action == .known(.write) || answer.isAppend, let index = answer.index.value else { return }
+    let highestAnswered = tree.answers[led]?.value.index.value ?? .zero
+    guard index > highestAnswered else { return }
     // A deposed leader may pass on the result of a write that it has forwarded.
     let own = max(event.observation.lastHeldIndex ?? context.state.log.shown.lastKnownIndex, lastSent)
-    if answer.index.value ?? .zero <= own { tree.answers[led] = Cited(answer, by: event) }
+    if index <= own { tree.answers[led] = Cited(answer, by: event) }
   }
+
+  /// The term that the server leads, by its state or else by its messages.
+  private func ledTerm(after event: TraceEvent, _ context: EventContext) -> Term? {
+    if let led = context.state.ledTerm(after: event) { return led }
+    guard context.dialect.showsMessages, context.dialect.showsEveryOperation else { return nil }
+    return leadsMessageTerm ? messageTerm : nil
+  }
+
+  // MARK: - Restarts and snapshots
 
   private mutating func restart(_ event: TraceEvent) {
     if unbounded.highest != nil { unbounded = (nil, nil) }
     latestState = nil
-    messageTerm.isLed = false
+    leadsMessageTerm = false
     noteLostTerm(event)
   }
 
   private mutating func noteLostTerm(_ event: TraceEvent) {
     guard let shown = event.observation.currentTerm.value, shown < highestTerm else { return }
-    lostTerm = (highestTerm, event.observation.lastHeldIndex ?? event.observation.commitIndex.value ?? .zero)
+    let last = event.observation.lastHeldIndex ?? event.observation.commitIndex.value
+    lostTerm = (term: highestTerm, through: last ?? .zero)
   }
 
   private mutating func note(_ snapshot: Snapshot) {
     snapshotTerm = max(snapshotTerm, snapshot.lastIncludedTerm.value ?? .zero)
   }
 
+  // MARK: - Commits in states and events
+
+  /// Adds the commit index that a line shows as a part of its state.
   private mutating func addState(of event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree) {
     guard let index = event.observation.commitIndex.value, index > .zero else { return }
     let state = (index, event.observation.lastLogTerm, event.observation.lastLogIndex == .known(index))
-    guard latestState.map({ $0 != state }) ?? true || event.observedLog != nil else { return }
+    if let latestState, latestState == state, event.observedLog == nil { return }
     latestState = state
     let isAfter = event.observation.moment == .after
-    guard !isAfter || event.committedEntry?.index != index else { return }
+    // `addEffect` has added this commit.
+    if isAfter, event.committedEntry?.index == index { return }
     let held = isAfter ? context.state.entry(at: index, after: event) : event.statedEntry(at: index)
     let commit = commit(
       of: LogEntry(index: index, term: .unknown), isApplied: false, held: held, showsEnd: true, event)
@@ -82,6 +99,7 @@ struct CommitReader {
     add(commit, shownIn: event.observation.currentTerm.value, &tree)
   }
 
+  /// Adds the entry that an event commits or applies.
   private mutating func addEffect(of event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree) {
     guard let entry = event.committedEntry, entry.index > .zero else { return }
     var commit = commit(
@@ -93,18 +111,18 @@ struct CommitReader {
     } else if event.name == .committed, commit.sort.place == .unknown,
       let led = context.state.ledTerm(after: event)
     {
-      let isBeyondLog = event.observation.lastLogIndex.value.map { $0 < entry.index } ?? false
+      let isBeyondLog = event.observation.lastLogIndex.value.isKnownBelow(entry.index)
       if !isBeyondLog { commit.sort.place = .inLeadersLog(led) }
     }
     add(commit, shownIn: event.termAfter, &tree)
   }
 
+  /// Bounds a commit whose line has no term by the term of earlier lines, and says so in its `basis`.
   private mutating func addInCarriedTerm(
     _ commit: Commit, _ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree
   ) {
-    guard context.state.knowsLog || context.state.isWhole && event.name == .committed else {
-      return
-    }
+    let isCommitOfWholeTrace = context.state.isWhole && event.name == .committed
+    guard isCommitOfWholeTrace || context.state.knowsLog else { return }
     var commit = commit
     if let office = context.state.after.office, office.isHeld {
       commit.sort.basis = .office
@@ -128,9 +146,7 @@ struct CommitReader {
     if let term = entry.term.value, term > .zero {
       commit.sort.place = .onBranch(term)
       if !showsEnd || event.statedEntry(at: entry.index) == nil { commit.origin = held }
-    } else if showsEnd, let end = event.observation.lastLog.value, end.index >= entry.index, end.term > .zero,
-      end.term >= snapshotTerm
-    {
+    } else if showsEnd, let end = event.observation.lastLog.value, canPlace(entry.index, below: end) {
       commit.sort.place = .belowEnd(end.term)
       commit.origin = event.statedEntry(at: end.index)
     } else {
@@ -139,6 +155,13 @@ struct CommitReader {
     return commit
   }
 
+  /// Whether the last entry of a log tells on which path an earlier index lies.
+  private func canPlace(_ index: LogIndex, below end: LogPosition) -> Bool {
+    guard end.index >= index, end.term > .zero else { return false }
+    return end.term >= snapshotTerm
+  }
+
+  /// - Parameter term: nil if the commit must wait for the next term that a line shows.
   private mutating func add(_ commit: Commit, shownIn term: Term?, _ tree: inout EntryTree) {
     guard let term else {
       if commit.sort.place != .unknown { tree.add(commit) }
@@ -147,7 +170,8 @@ struct CommitReader {
       return
     }
     var commit = commit
-    commit.sort.bound = lostTerm.map { commit.index <= $0.through ? max($0.term, term) : term } ?? term
+    commit.sort.bound = term
+    if let lostTerm, commit.index <= lostTerm.through { commit.sort.bound = max(lostTerm.term, term) }
     tree.add(commit)
   }
 
@@ -158,22 +182,28 @@ struct CommitReader {
     if let commit = unbounded.known.take() { add(commit, shownIn: term, &tree) }
   }
 
+  // MARK: - Commits in messages
+
+  /// Keeps the highest term in the server's messages, and what it has sent as the leader of that term.
+  @inline(__always)
+  private mutating func noteTerm(of message: Message, _ event: TraceEvent) {
+    guard let term = message.term.value, term >= messageTerm else { return }
+    if term > messageTerm { leadsMessageTerm = false }
+    messageTerm = term
+    guard message.source == event.server, message.body.comesFromLeader else { return }
+    let reached = message.body.reachedIndex ?? .zero
+    lastSent = leadsMessageTerm ? max(lastSent, reached) : reached
+    leadsMessageTerm = true
+  }
+
   /// The leaderCommit of a request was committed in the request's term at the latest.
   private mutating func add(_ message: Message, _ event: TraceEvent, _ tree: inout EntryTree) {
-    if let term = message.term.value, term >= messageTerm.term {
-      let leads = message.source == event.server && message.body.comesFromLeader
-      if leads {
-        lastSent = max(
-          term == messageTerm.term && messageTerm.isLed ? lastSent : .zero, message.body.reachedIndex ?? .zero
-        )
-      }
-      messageTerm = (term, leads || term == messageTerm.term && messageTerm.isLed)
-    }
+    noteTerm(of: message, event)
     if case .installSnapshotRequest(let request) = message.body { return note(request.snapshot) }
-    guard case .appendEntriesRequest(let request) = message.body, let index = request.leaderCommit.value,
-      index > .zero,
-      let term = message.term.value, term != latestAnnounced.term || index > latestAnnounced.index
-    else { return }
+    guard case .appendEntriesRequest(let request) = message.body else { return }
+    guard let index = request.leaderCommit.value, index > .zero, let term = message.term.value else { return }
+    let isRepeated = term == latestAnnounced.term && index <= latestAnnounced.index
+    guard !isRepeated else { return }
     latestAnnounced = LogPosition(term: term, index: index)
     let line = event.witness(message.source == event.server ? .sent(message) : .received(message))
     tree.add(Commit(index: index, sort: Commit.Sort(place: .inLeadersLog(term), bound: term), line: line))

@@ -4,7 +4,8 @@ import TraceCore
 /// The commit index: it only rises, within the log, and a follower's only as far as its leader's requests allow.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 5). `LearnedCommit` judges a commit by the bound that the
-/// requests give.
+/// requests give, and `LeaderCommits` judges a leader's. A restart may reset the commit index, so only lines of one process are compared.
+/// `settleCommit` needs a line for each step; the `check` methods also work on traces that omit some. `FollowerCommitBoundTests` tests it.
 final class CommitIndex: EventReader {
   let current: CurrentEvent
   private let recorder: Recorder
@@ -44,6 +45,8 @@ final class CommitIndex: EventReader {
     _commitState = Writable(wiring.state.process.commitState)
   }
 
+  // MARK: - In any trace
+
   /// Tests what two lines of one process, or one line, show in any trace; a restart may reset the commit index.
   func checkShownCommit() {
     guard let commit = event.shownCommit else { return }
@@ -59,13 +62,11 @@ final class CommitIndex: EventReader {
       event.witness(ofCommit: commit))
     let miss = Self.missOfFall(from: earlier.value, to: commit)
     if followsEachStep { return refuteCommit(commit, miss) }
+    guard recording.hasEveryMessage else { return }
     let request = inputs.request { $0.leaderCommit.value == commit || $0.reach == commit }
-    if recording.hasEveryMessage {
-      recorder.record(
-        recorder.finding(.commitIs(commit), miss, because: [earlier.witness(.commitIs(earlier.value))])
-          .triggered(
-            by: request))
-    }
+    let found = recorder.finding(
+      .commitIs(commit), miss, because: [earlier.witness(.commitIs(earlier.value))])
+    recorder.record(found.triggered(by: request))
   }
 
   /// Blames the line that raises the commit index or shortens the log, and no later one that only shows both.
@@ -87,14 +88,19 @@ final class CommitIndex: EventReader {
   }
 
   private func refuteCommit(_ commit: LogIndex, _ miss: NearMiss) {
-    let end =
-      miss.rule.entry == .commitWithinLog && !state.lastLogIndex.isKnown ? carried.log.last?.proof.last : nil
+    // A line without the end of the log needs the one that showed it.
+    let needsEnd = miss.rule.entry == .commitWithinLog && !state.lastLogIndex.isKnown
+    let end = needsEnd ? carried.log.last?.proof.last : nil
+    // Of a leader's messages, only an acknowledgement can cause a commit.
     let isCause = implied.role != .leader || handling.cause?.value.body.type == .appendEntriesResponse
-    recorder.refute(
-      .commitIs(commit), miss, because: lastLines.role, knownCommits.line, isCause ? handling.receipt : nil,
-      end)
+    let receipt = isCause ? handling.receipt : nil
+    recorder.refute(.commitIs(commit), miss, because: lastLines.role, knownCommits.line, receipt, end)
   }
 
+  // MARK: - If every step has a line
+
+  /// Checks the commit index that a line shows, and then stores it.
+  ///
   /// - Parameter isAdvance: whether the event is the commit itself, and not only a state that shows it.
   func settleCommit(_ shown: LogIndex?, isAdvance: Bool) {
     if commitState.index == nil, prior.role != implied.role { commitState.mayBeOld = true }
@@ -112,62 +118,86 @@ final class CommitIndex: EventReader {
 
   private func checkRise(to commit: LogIndex, isAdvance: Bool) {
     // An earlier snapshot explains the rise, or a faulty heartbeat for which the leader was blamed.
-    if commit <= ownSnapshots.lateIndex || commit <= commitState.misreported && implied.role != .leader {
-      return
-    }
+    if commit <= ownSnapshots.lateIndex { return }
+    if commit <= commitState.misreported, implied.role != .leader { return }
+
     let ledTerm = isAdvance ? termOfOwnCommit(commit) : nil
-    // Without commit events, the rise may have happened in the previous term or role.
-    let keepsRole = kinds.showsCommits || prior.term == implied.term && prior.role == implied.role
-    let hasRisen = ledTerm != nil || keepsRole && (commitState.index != nil || commitState.floor > .zero)
-    let written = isAdvance && isAfter && !state.lastLogIndex.isKnown ? carried.writtenEnd : nil
-    let last = (hasRisen ? ownLog.last : nil) ?? written
-    if let last, commit > last {
+    let hasRisen = ledTerm != nil || hasRisenInRole
+    if let last = endOfLog(hasRisen: hasRisen, isAdvance: isAdvance), commit > last {
       refuteCommit(commit, NearMiss(of: .commitWithinLog, expected: .index(last), found: .index(commit)))
     }
+    if let ledTerm { return leaderCommits.checkLeaderCommit(commit, in: ledTerm) }
+
+    guard let term = implied.term else { return }
     let risesHere = hasRisen && !commitState.mayBeOld
-    if let term = ledTerm ?? (risesHere && implied.role == .leader ? implied.term : nil) {
-      return leaderCommits.checkLeaderCommit(commit, in: term)
-    }
-    guard let term = implied.term, implied.role != .leader else { return }
-    let isFollower = following.term == term || isAdvance && implied.role?.isPassive == true
-    let isNewInTerm = (isAdvance || commitState.term == term) && commit > commitBounds.highest
-    if risesHere, implied.role != nil, dialect.showsMessages, let requests = knownCommits.acceptable(in: term)
+    if implied.role == .leader {
+      if risesHere { leaderCommits.checkLeaderCommit(commit, in: term) }
+    } else if risesHere, implied.role != nil, dialect.showsMessages,
+      let requests = knownCommits.acceptable(in: term)
     {
       checkFollowerCommit(commit, in: term, requests)
-    } else if isFollower, isNewInTerm, term >= recording.firstFollowedTerm ?? Term(.max),
-      following.term > .zero,
-      var requests = knownCommits.acceptable(in: term)
-    {
-      // The commit may rest on any request of the term that fitted the log, or on a snapshot, even in an earlier process.
-      requests.reach = max(
-        following.term == term ? following.unrefusedReach : .zero, ownSnapshots.restoredIndex)
-      requests.leaderCommit =
-        has(.commitsByOwnLog) ? max(following.leaderCommit, requests.reach) : LogIndex(.max)
-      checkFollowerCommit(commit, in: term, requests)
+    } else if isLearned(commit, in: term, isAdvance: isAdvance) {
+      checkFollowerCommit(commit, byAllRequestsOf: term)
     }
+  }
+
+  /// Whether the process had a lower commit index in its present term and role.
+  private var hasRisenInRole: Bool {
+    // Without commit events, the rise may have happened in the previous term or role.
+    let keepsRole = prior.term == implied.term && prior.role == implied.role
+    guard keepsRole || kinds.showsCommits else { return false }
+    return commitState.index != nil || commitState.floor > .zero
+  }
+
+  /// The end of the log when the commit index rose; nil if it is unknown.
+  private func endOfLog(hasRisen: Bool, isAdvance: Bool) -> LogIndex? {
+    if hasRisen, let last = ownLog.last { return last }
+    guard isAdvance, isAfter, !state.lastLogIndex.isKnown else { return nil }
+    return carried.writtenEnd
+  }
+
+  /// Whether a follower has reached a commit index for the first time, in a term whose requests have lines.
+  private func isLearned(_ commit: LogIndex, in term: Term, isAdvance: Bool) -> Bool {
+    let commitsAsFollower = isAdvance && implied.role?.isPassive == true
+    guard following.term == term || commitsAsFollower else { return false }
+    let risesInTerm = isAdvance || commitState.term == term
+    guard risesInTerm, commit > commitBounds.highest else { return false }
+    return following.term > .zero && term >= recording.firstFollowedTerm ?? Term(.max)
+  }
+
+  /// The commit may rest on any request of the term that fitted the log, or on a snapshot, even in an earlier process.
+  private func checkFollowerCommit(_ commit: LogIndex, byAllRequestsOf term: Term) {
+    guard var requests = knownCommits.acceptable(in: term) else { return }
+    let reach = following.term == term ? following.unrefusedReach : .zero
+    requests.reach = max(reach, ownSnapshots.restoredIndex)
+    requests.leaderCommit =
+      has(.commitsByOwnLog) ? max(following.leaderCommit, requests.reach) : LogIndex(.max)
+    checkFollowerCommit(commit, in: term, requests)
   }
 
   /// The term in which the event advances a leader's commit index, rather than reporting one that it had at its election.
   private func termOfOwnCommit(_ commit: LogIndex) -> Term? {
     guard implied.lastRole?.value == .leader, let term = implied.lastTerm?.value else { return nil }
-    if event.committedEntry?.term.value ?? ownLog.knownTerm(at: commit) == term { return term }
+    let entryTerm = event.committedEntry?.term.value ?? ownLog.knownTerm(at: commit)
+    if entryTerm == term { return term }
     let earlier = carried.after.commitIndex?.value ?? carried.after.start?.value.lastLog.index.value
-    let isNew = earlier.map { commit > max($0, ownSnapshots.restoredIndex) } ?? false
+    guard let earlier, commit > max(earlier, ownSnapshots.restoredIndex) else { return nil }
+    guard carried.after.role == .leader else { return nil }
     let isInOffice = carried.after.office?.isHeld == true && !state.currentTerm.isKnown
-    let isLeading = carried.after.role == .leader && (event.termAfter == term || isInOffice)
-    return isNew && isLeading ? term : nil
+    guard event.termAfter == term || isInOffice else { return nil }
+    return term
   }
 
   private func checkFollowerCommit(_ commit: LogIndex, in term: Term, _ requests: Following.Acceptable) {
     recorder.tested(.followerCommitBound)
-    let bound = LearnedCommit.bound(
-      leaderCommit: requests.leaderCommit, verified: requests.reach)
+    let bound = LearnedCommit.bound(leaderCommit: requests.leaderCommit, verified: requests.reach)
     let isByOwnLog = has(.commitsByOwnLog) && commit <= requests.leaderCommit
     let support = LearnedCommit.judge(commit, within: max(bound, requests.heartbeatCommit))
     guard support == .contradicted, !isByOwnLog else { return }
     commitBounds.settled = max(commitBounds.settled, commit)
     commitBounds.checked = max(commitBounds.checked, commit)
-    if commit <= ownLog.last ?? commit {
+    // A commit beyond the log has its own finding.
+    if ownLog.last.mayBeAtLeast(commit) {
       refuteCommit(commit, Self.missOfBound(bound, commit, isAnnounced: bound > .zero))
     }
     guard commit > requests.reach else { return }
@@ -186,23 +216,29 @@ final class CommitIndex: EventReader {
       found: .index(commit))
   }
 
+  // MARK: - If every message has a line
+
   /// A commit index in a state was learned from a request that matched the log, or has a quorum.
   func checkCause(ofCommit commit: LogIndex, _ term: Term) {
-    guard commit > carried.after.commitIndex?.value ?? .zero || commit > commitBounds.checked else { return }
+    let rises = commit > carried.after.commitIndex?.value ?? .zero
+    guard rises || commit > commitBounds.checked else { return }
     if commit <= commitBounds.learned { return checkMatched(commit, term) }
     if let k = campaigns.find(term), campaigns[k].leads != nil {
       leaderCommits.checkCommitSoFar(commit, k, .commitIs(commit))
     } else if commit > commitBounds.checked, !knownCommits.mayHaveLearned(commit) {
-      recorder.tested()
-      let found = recorder.finding(
-        .commitIs(commit), Self.missOfBound(commitBounds.learned, commit, isAnnounced: false))
-      if LearnedCommit.judge(commit, within: max(commitBounds.learned, knownCommits.asLeader))
-        == .contradicted
-      {
-        recorder.recordUnlessAlone(found.provided(.neverCommitted(commit, through: term)), in: term)
-      }
+      checkUnannounced(commit, term)
     }
     if !knownCommits.mayHaveLearned(commit) { commitBounds.checked = max(commitBounds.checked, commit) }
+  }
+
+  /// Tests a commit index that no request has announced; the finding stands only if no leader turns out to have committed it.
+  private func checkUnannounced(_ commit: LogIndex, _ term: Term) {
+    recorder.tested()
+    let bound = max(commitBounds.learned, knownCommits.asLeader)
+    guard LearnedCommit.judge(commit, within: bound) == .contradicted else { return }
+    let miss = Self.missOfBound(commitBounds.learned, commit, isAnnounced: false)
+    let found = recorder.finding(.commitIs(commit), miss)
+    recorder.recordUnlessAlone(found.provided(.neverCommitted(commit, through: term)), in: term)
   }
 
   /// Tests the line of a commit that shows no state.
@@ -212,12 +248,13 @@ final class CommitIndex: EventReader {
     leaderCommits.checkCommitSoFar(commit.index, k, .commitIs(commit.index))
   }
 
+  /// Tests an announced commit index against the part of the log that the leader's requests have matched.
   private func checkMatched(_ commit: LogIndex, _ term: Term) {
     // With an entry of the leader's term, the whole log matches the leader's.
-    guard state.lastLogTerm.value.isKnownBelow(term), commit <= state.lastLogIndex.value ?? .zero,
-      commit > max(carried.after.commitIndex?.value ?? .zero, knownCommits.asLeader), term == following.term,
-      commit >= commitBounds.firstNewIndex
-    else { return }
+    guard state.lastLogTerm.value.isKnownBelow(term), term == following.term else { return }
+    guard commit <= state.lastLogIndex.value ?? .zero else { return }
+    let earlier = max(carried.after.commitIndex?.value ?? .zero, knownCommits.asLeader)
+    guard commit > earlier, commit >= commitBounds.firstNewIndex else { return }
     recorder.tested(.followerCommitBound)
     let bound = knownCommits.asFollower
     guard LearnedCommit.judge(commit, within: bound) == .contradicted else { return }
@@ -232,9 +269,14 @@ final class CommitIndex: EventReader {
       found.violating(.committedBeyondVerified(event.server, commit, term, verified: bound)), in: term)
   }
 
+  /// Notes whether a line has written the commit index in the server's present term and role.
   func followChanges() {
     guard knownCommits.showsOnlyChanges, !event.isReceipt else { return }
     let keepsRole = !event.isRoleChange && state.currentTerm.agrees(with: Observed(carried.after.term))
-    commitState.isWritten = event.kind.name == .committed || commitState.isWritten && keepsRole
+    if event.name == .committed {
+      commitState.isWritten = true
+    } else if !keepsRole {
+      commitState.isWritten = false
+    }
   }
 }

@@ -3,7 +3,8 @@ import TraceCore
 
 /// Works out the change of a log from the end that a state shows, and passes it to the rules for logs.
 ///
-/// Raft §5.3 and §7.
+/// Raft §5.3 and §7. It compares a line's last index and term with `ownLog`, the log that the earlier steps imply. Whatever may have changed
+/// without a line is forgotten first, so it can raise no alarm. Afterwards `ownLog` ends where the line says, even after a finding.
 final class LogEnds: EventReader {
   let current: CurrentEvent
   private let recorder: Recorder
@@ -29,23 +30,35 @@ final class LogEnds: EventReader {
 
   func settleLog() {
     guard let shown = state.lastHeldIndex else {
-      let showsEnd = isContinued || event.kind.name == .entriesAppended || event.kind.name == .logTruncated
-      return showsEnd ? () : loseEnd()
+      let changesLog = event.name == .entriesAppended || event.name == .logTruncated
+      if !changesLog, !isContinued { loseEnd() }
+      return
     }
     let term = state.lastLogTerm.value
     defer { lastLines.logEnd = Cited(state.logEnd, by: event) }
-    // A follower's uncommitted entries may change unseen if the trace has neither messages nor log events.
-    let isFollowed = dialect.showsMessages || kinds.showsLogs || implied.role == .leader
-    // Without lines for roles and logs, the server may have had another role since its last line.
-    let keepsRole = prior.term == implied.term && prior.role == implied.role
-    let mayHaveHadOtherRole = !kinds.showsLogs && !kinds.showsRoles && !keepsRole && shown != ownLog.last
-    if handling.hasUnknownEffect || !isFollowed || mayHaveHadOtherRole {
-      ownLog.forget(after: commitState.floor)
-    }
+    if mayHaveChangedUnseen(toEndAt: shown) { ownLog.forget(after: commitState.floor) }
     guard let last = ownLog.last else { return ownLog.setEnd(shown, term: term) }
     recorder.tested()
     if shown == last { return settleSameEnd(shown, term) }
     guard implied.role == .leader else { return settleFollower(shown, last, term) }
+    settleLeader(shown, last, term)
+  }
+
+  /// Whether the uncommitted entries may have changed since the server's last line.
+  @inline(__always)
+  private func mayHaveChangedUnseen(toEndAt shown: LogIndex) -> Bool {
+    if handling.hasUnknownEffect { return true }
+    if kinds.showsLogs { return false }
+    // A follower's entries may change unseen if the trace has neither messages nor log events.
+    if !dialect.showsMessages, implied.role != .leader { return true }
+    // Without lines for roles and logs, the server may have had another role since its last line.
+    guard !kinds.showsRoles, shown != ownLog.last else { return false }
+    return prior.term != implied.term || prior.role != implied.role
+  }
+
+  /// A leader's log only grows, by entries of its own term.
+  @inline(__always)
+  private func settleLeader(_ shown: LogIndex, _ last: LogIndex, _ term: Term?) {
     if mayRollBack(from: last, to: shown) { return ownLog.setEnd(shown) }
     if LeadersEntries.judge(leadersEnd: shown, after: last) == .contradicted {
       return refuteEnd([LeaderLog.missOfRemoval(expected: .index(last), found: .index(shown))])
@@ -70,33 +83,40 @@ final class LogEnds: EventReader {
 
   /// A log of unchanged length is unchanged, unless a request or a snapshot replaced its end.
   private func settleSameEnd(_ index: LogIndex, _ term: Term?) {
-    var replacement: ShownLog?
-    if let snapshot = handling.pendingSnapshot, snapshot.lastIncludedIndex == index,
-      ownLog.contains(snapshot.lastIncludedTerm.value, at: index) != true
-    {
-      replacement = ShownLog(last: index, term: snapshot.lastIncludedTerm.value)
-    } else if handling.pending?.conflict != PendingAppend.Conflict.none,
-      handling.pending?.mayEnd(at: index) == true
-    {
-      replacement = handling.pending?.log(endingAt: index)
-    }
+    let replacement = requestedLog(endingAt: index)
     let own = ownLog.knownTerm(at: index)
     if let own, let term, own != term {
+      let matching = replacement.flatMap { $0.knownTerm(at: index).mayEqual(term) ? $0 : nil }
       let isRequested = handling.pending != nil || handling.pendingSnapshot != nil
-      let isReplaced = replacement.map { $0.knownTerm(at: index).mayEqual(term) } ?? false
-      guard implied.role != .leader, isReplaced || rollsBack && isRequested else {
+      let mayBeRolledBack = rollsBack && isRequested
+      guard implied.role != .leader, matching != nil || mayBeRolledBack else {
         return refuteEnd([LogChanges.missOfUnsent(.term(term), expected: .term(own))])
       }
-      ownLog = (isReplaced ? replacement : nil) ?? ShownLog()
+      ownLog = matching ?? ShownLog()
       if handling.pending?.reach == index { handling.pending?.advance(to: index) }
     } else if let replacement, (handling.pending?.reach).mayEqual(index) {
-      let isStillOwn =
-        own != nil && term != nil && replacement.knownTerm(at: index).isKnownToDiffer(from: own)
+      // Unless the line's term tells the two logs apart, only what they share is known.
+      let showsOwnTerm = own != nil && term != nil
+      let isStillOwn = showsOwnTerm && replacement.knownTerm(at: index).isKnownToDiffer(from: own)
       if !isStillOwn { ownLog.keepEntries(sharedWith: replacement) }
     }
     ownLog.setEnd(index, term: term)
   }
 
+  /// The other log of this length that the pending snapshot or request would give the server.
+  @inline(__always)
+  private func requestedLog(endingAt index: LogIndex) -> ShownLog? {
+    if let snapshot = handling.pendingSnapshot, snapshot.lastIncludedIndex == index,
+      ownLog.contains(snapshot.lastIncludedTerm.value, at: index) != true
+    {
+      return ShownLog(last: index, term: snapshot.lastIncludedTerm.value)
+    }
+    guard handling.pending?.conflict != PendingAppend.Conflict.none else { return nil }
+    guard handling.pending?.mayEnd(at: index) == true else { return nil }
+    return handling.pending?.log(endingAt: index)
+  }
+
+  /// A follower's log changes as the pending request or snapshot says.
   private func settleFollower(_ shown: LogIndex, _ last: LogIndex, _ term: Term?) {
     if let pending = handling.pending, pending.mayEnd(at: shown) {
       if let miss = logChanges.missOfAccepted(LogEntry(index: shown, term: Observed(term)), pending) {
@@ -120,9 +140,9 @@ final class LogEnds: EventReader {
   }
 
   private func missesOfFollower(_ shown: LogIndex, _ last: LogIndex, _ term: Term?) -> [NearMiss] {
-    guard implied.role != nil, implied.term != nil else { return [] }
+    guard implied.role != nil, implied.term != nil, dialect.showsMessages else { return [] }
     let removes = shown < last
-    guard dialect.showsMessages else { return [] }
+    // It has removed entries that the request shows to be wrong, although the request itself is not accepted.
     let keepsPrefix = ownLog.contains(term, at: shown) != false && shown >= commitState.floor
     if removes, keepsPrefix, handling.pending?.refutesEntries(from: shown.next, in: ownLog) == true {
       return [LogChanges.missOfConflict(.index(last), shown).harmless()]

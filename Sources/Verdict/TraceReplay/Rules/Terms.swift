@@ -4,6 +4,9 @@ import TraceCore
 /// Terms: they only rise, by a message or by a campaign.
 ///
 /// Raft §5.1 and Figure 2 (All Servers). `OneVote` decides whether a term may follow another.
+///
+/// After a finding, the replay goes on in the term that the line shows, so that one fault is reported once. `TermFallTests` and
+/// `TermAndCampaignTests` test it.
 final class Terms: EventReader {
   let current: CurrentEvent
   private let recorder: Recorder
@@ -43,6 +46,7 @@ final class Terms: EventReader {
     _commitState = Writable(wiring.state.process.commitState)
   }
 
+  /// Checks the term that a line shows, and then stores it; a line without one may make the term unknown.
   func settleTerm() {
     guard let shown = state.currentTerm.value else {
       guard implied.isExact, !isContinued, !keepsTerm else { return }
@@ -95,18 +99,24 @@ final class Terms: EventReader {
 
   /// Whether the term is unchanged although the line does not show it, because every cause of a new term has its own line.
   private var keepsTerm: Bool {
-    guard let term = implied.term, showsEveryCause, kinds.showsCampaigns, !has(.preVoteRaisesTerm) else {
-      return false
-    }
+    guard let term = implied.term, showsEveryCause else { return false }
+    guard kinds.showsCampaigns, !has(.preVoteRaisesTerm) else { return false }
+    guard !mayShowTerm(above: term) else { return false }
+    return handling.highestReceivedTerm <= term && !handling.mayFollowUnseenCause
+  }
+
+  /// Whether the event itself may belong to a later term.
+  @inline(__always)
+  private func mayShowTerm(above term: Term) -> Bool {
     switch event.kind {
-    case .campaignStarted, .roleChanged(.candidate), .snapshotInstalled: return false
-    case .voteDecided(let vote) where !vote.isPreVote && vote.term.value ?? Term(.max) > term: return false
-    case .messageSent(let message)
-    where message.body.bindsReceiver && message.term.value ?? Term(.max) > term:
-      return false
-    default: return handling.highestReceivedTerm <= term && !handling.mayFollowUnseenCause
+    case .campaignStarted, .roleChanged(.candidate), .snapshotInstalled: true
+    case .voteDecided(let vote): !vote.isPreVote && vote.term.value ?? Term(.max) > term
+    case .messageSent(let message): message.body.bindsReceiver && message.term.value ?? Term(.max) > term
+    default: false
     }
   }
+
+  // MARK: - A term that rises
 
   private func rise(from term: Term, to shown: Term) {
     if let role = implied.role, keeps(role, in: shown) {
@@ -124,8 +134,10 @@ final class Terms: EventReader {
   /// Whether a server adopts the term of the last message but remains a candidate or leader.
   private func keeps(_ role: Role, in shown: Term) -> Bool {
     guard handling.causeIsFresh, let cause = handling.cause?.value else { return false }
-    let adopts = cause.body.bindsReceiver && cause.term == .known(shown) && state.votedFor == .known(nil)
-    return adopts && role.isActive && event.shownRole == role && !event.isRoleChange
+    let adoptsTerm = cause.body.bindsReceiver && cause.term == .known(shown)
+    // A campaign of its own would show the server's vote for itself.
+    guard adoptsTerm, state.votedFor == .known(nil) else { return false }
+    return role.isActive && event.shownRole == role && !event.isRoleChange
   }
 
   /// A new term comes from a message, and a program that logs its terms shows it first with the step-down.
@@ -133,26 +145,35 @@ final class Terms: EventReader {
     let isPassive = event.shownRole?.isPassive == true
     let cause = handling.cause?.value
     var miss = NearMiss(of: .termIsExplained, expected: .term(cause?.term.value ?? term), found: .term(shown))
-    if implied.loggedTerm != nil, !(event.isRoleChange && isAfter && isPassive) {
-      let requestsVotes = !event.isReceipt && event.message?.body.type == .requestVoteRequest
-      let campaigned = event.shownRole?.isActive == true || requestsVotes
-      let keepsRole = implied.lastRole.map { $0.value.isActive && $0.rulesOut(.becomeFollower) } ?? false
-      return missingSteps.reject(
-        .inTerm(shown), miss.harmless(if: !campaigned && !keepsRole),
-        lacking: MissingStep(campaigned ? .becomeCandidate : .termChange, term: shown),
-        because: [lastLines.term])
-    }
+    let isStepDown = event.isRoleChange && isAfter && isPassive
+    if implied.loggedTerm != nil, !isStepDown { return rejectUnloggedRise(to: shown, miss) }
+
     guard showsEveryCause, kinds.showsRoles, isPassive, !handling.mayFollowUnseenCause else { return }
-    let isFromPreVote =
-      cause?.body.type == .preVoteRequest && [shown, shown.next].contains(cause?.term.value)
-    let isFromCause =
-      cause.map { !$0.term.isKnown || $0.term == .known(shown) && $0.body.bindsReceiver } ?? false
     // A model may adopt the term of a message that it receives only later.
-    let mayPrecedeCause = has(.handlesInSteps) && dialect.isOrdered
-    if isFromCause || mayPrecedeCause || isFromPreVote && has(.preVoteRaisesTerm) { return }
-    if isFromPreVote { miss.dialectParameter = Divergence.preVoteRaisesTerm.rawValue }
+    if has(.handlesInSteps), dialect.isOrdered { return }
+    if let cause {
+      guard let causeTerm = cause.term.value else { return }
+      if causeTerm == shown, cause.body.bindsReceiver { return }
+      if cause.body.type == .preVoteRequest, causeTerm == shown || causeTerm == shown.next {
+        if has(.preVoteRaisesTerm) { return }
+        miss.dialectParameter = Divergence.preVoteRaisesTerm.rawValue
+      }
+    }
     recorder.refute(.inTerm(shown), miss.harmless(), because: lastLines.role, handling.receipt)
   }
+
+  /// Reports the missing line of a campaign or a change of term, which is harmless for a follower.
+  private func rejectUnloggedRise(to shown: Term, _ miss: NearMiss) {
+    let requestsVotes = !event.isReceipt && event.message?.body.type == .requestVoteRequest
+    let campaigned = event.shownRole?.isActive == true || requestsVotes
+    let keepsRole = implied.lastRole.map { $0.value.isActive && $0.rulesOut(.becomeFollower) } ?? false
+    let isFollower = !campaigned && !keepsRole
+    let missing = MissingStep(campaigned ? .becomeCandidate : .termChange, term: shown)
+    missingSteps.reject(
+      .inTerm(shown), miss.harmless(if: isFollower), lacking: missing, because: [lastLines.term])
+  }
+
+  // MARK: - A term that is not adopted
 
   /// The server shows a lower term than a message that it received.
   private func refuteKeptTerm(_ shown: Term, despite adoption: Adoption) {
@@ -174,9 +195,8 @@ final class Terms: EventReader {
   /// A server has adopted the term of the leader whose entries it has stored.
   func checkAdopted(_ term: Term, storing last: LogPosition) {
     let hasHeardSinceStart = recording.restart == nil || inputs.last != nil
-    guard last.term > term, last.term <= following.term, hasHeardSinceStart,
-      !following.hasKeptTerm
-    else { return }
+    let isOfLaterLeader = last.term > term && last.term <= following.term
+    guard isOfLaterLeader, hasHeardSinceStart, !following.hasKeptTerm else { return }
     following.hasKeptTerm = true
     let miss = NearMiss(of: .higherTermIsAdopted, expected: .term(last.term), found: .term(term))
     recorder.record(recorder.finding(.inTerm(term), miss).triggered(by: inputs.source(of: following.term)))
@@ -204,8 +224,8 @@ final class Terms: EventReader {
     recorder.tested(rule)
     let miss = NearMiss(of: rule, expected: .term(entered.term), found: .term(term))
     let found = recorder.finding(sentStatement, miss, because: [entered.witness]).triggered(by: request)
-    recorder.record(
-      entered.isShown ? found.violating(.termFell(event.server, from: entered.term, to: term)) : found)
+    guard entered.isShown else { return recorder.record(found) }
+    recorder.record(found.violating(.termFell(event.server, from: entered.term, to: term)))
   }
 }
 
