@@ -104,6 +104,16 @@ struct StateRecord {
     if place(of: meaning) != nil { fields.removeAll { $0.meaning == meaning } }
   }
 
+  mutating func removeWithRivals(_ meaning: FieldMeaning) {
+    remove(meaning)
+    rivals.removeAll { $0.meaning == meaning }
+  }
+
+  /// Adds a field that shows no vote, or an empty log.
+  mutating func addEmpty(_ meaning: FieldMeaning, key: FieldKey) {
+    fields.append(Field(meaning: meaning, key: key, value: PrintedValue([])))
+  }
+
   /// Removes the field of a meaning, also if its value cannot be read.
   mutating func forget(_ meaning: FieldMeaning) {
     remove(meaning)
