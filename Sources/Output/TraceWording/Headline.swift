@@ -2,6 +2,9 @@ package import RaftTraceChecker
 package import TraceFormat
 
 /// The opening words of a report, which are also the title of every other output.
+///
+/// It chooses the account that a report tells: a model checker's behavior, a run's story or a cluster's state. Scripts read the first
+/// word, which is always the verdict. The clause must not claim more than was checked (law 2). `HeadlineTests` tests it.
 package struct Headline {
   /// The report's first word.
   package let word: String
@@ -35,45 +38,69 @@ package struct Headline {
     let behavior = BehaviorAccount(report, context: context)
     self.behavior = behavior
     let hasHistory = behavior == nil && report.hasOneHistory
-    let account =
-      hasHistory && context.symbols.run.kind != .test ? ClusterAccount(report, context: context) : nil
+    let mayBeCluster = hasHistory && context.symbols.run.kind != .test
+    let account = mayBeCluster ? ClusterAccount(report, context: context) : nil
     assessment = Assessment(report, context: context, account: account)
     if behavior == nil { story = RunStory(report, context: context) }
     switch report.verdict {
     case .violates:
-      let violation = behavior?.violation ?? ReportedViolation.leading(in: report, diagnosis)
-      name = report.keptName ?? violation?.name ?? "Raft"
-      tone = .violated
-      clause = behavior?.headline ?? story?.headline ?? ""
-      if account?.endangering != nil { violatedCluster = account }
-      if violatedCluster == nil, account?.isRecovered == true { recoveredCluster = account }
-      alarmed = violatedCluster?.alarm.map { [clause] in "\(clause); \($0)" }
+      describeViolation(in: report, diagnosis, account)
       return
     case .conforms:
       clause = behavior?.headline ?? Self.conformity(of: report, context, diagnosis)
-      tone = behavior.map { $0.behavior.failure == nil ? .held : .heading } ?? assessment.tone
+      if let behavior {
+        tone = behavior.behavior.failure == nil ? .held : .heading
+      } else {
+        tone = assessment.tone
+      }
     case .inconclusive:
       clause = behavior?.headline ?? InconclusiveReason(report, context: context)?.clause ?? ""
       if report.suspectsViolation || report.suspicion != nil { return }
     }
     guard hasHistory else { return }
     if story == nil { cluster = account }
-    if let alarm = cluster?.alarm {
-      let safety =
-        report.verdict == .conforms
-        ? Self.conformity(of: report, context, diagnosis, isBrief: true)
-        : InconclusiveReason(report, context: context)?.briefClause
-      alarmed = ([alarm] + safety.asList).joined(separator: "; ")
-    }
-    if report.verdict == .conforms, let stall = story?.stall {
-      alarmed = "\(Self.safety(of: report, context, diagnosis)), but \(stall)"
-    }
+    alarmed = alarm(in: report, context, diagnosis)
     if story?.isUndeclaredTest != false { state = account?.state }
-    let warning = diagnosis.statistics?.lacksErrorLines == true ? nil : diagnosis.notableWarnings.first
-    finding =
-      cluster?.sentence ?? story.map { "\($0.headline)." }
-      ?? warning?.sentence(StatisticsSentences(context))
-      ?? DeviationSentences.summary(of: report).map { "The trace has \($0)." }
+    finding = mainFinding(in: report, context, diagnosis)
+  }
+
+  private mutating func describeViolation(
+    in report: CheckReport, _ diagnosis: Diagnosis, _ account: ClusterAccount?
+  ) {
+    let violation = behavior?.violation ?? ReportedViolation.leading(in: report, diagnosis)
+    name = report.keptName ?? violation?.name ?? "Raft"
+    tone = .violated
+    clause = behavior?.headline ?? story?.headline ?? ""
+    if account?.endangering != nil {
+      violatedCluster = account
+    } else if account?.isRecovered == true {
+      recoveredCluster = account
+    }
+    if let alarm = violatedCluster?.alarm { alarmed = "\(clause); \(alarm)" }
+  }
+
+  /// The first line of a run that stalls, or of a cluster that is down or split; nil for any other.
+  private func alarm(in report: CheckReport, _ context: ReportContext, _ diagnosis: Diagnosis) -> String? {
+    let conforms = report.verdict == .conforms
+    if conforms, let stall = story?.stall {
+      return "\(Self.safety(of: report, context, diagnosis)), but \(stall)"
+    }
+    guard let alarm = cluster?.alarm else { return nil }
+    if conforms { return "\(alarm); \(Self.conformity(of: report, context, diagnosis, isBrief: true))" }
+    guard let reason = InconclusiveReason(report, context: context)?.briefClause else { return alarm }
+    return "\(alarm); \(reason)"
+  }
+
+  /// The cluster's state, or else the run's story, the first warning, or the deviations.
+  private func mainFinding(in report: CheckReport, _ context: ReportContext, _ diagnosis: Diagnosis)
+    -> String?
+  {
+    if let sentence = cluster?.sentence { return sentence }
+    if let story { return "\(story.headline)." }
+    if diagnosis.statistics?.lacksErrorLines != true, let warning = diagnosis.notableWarnings.first {
+      return warning.sentence(StatisticsSentences(context))
+    }
+    return DeviationSentences.summary(of: report).map { "The trace has \($0)." }
   }
 
   /// What the check found.
@@ -94,15 +121,23 @@ package struct Headline {
   package func chapters(of group: GroupID, _ result: CheckResult) -> Chapters? {
     guard !result.report.findsViolation, behavior == nil, let chapters = result.report.chapters[group]
     else { return nil }
-    // A run may end in the middle of an election.
-    let explainsOutage =
-      chapters.endsWithWorkingLeader || story?.warning?.kind == .leaderless && chapters.total.faults > 0
-    let routine: [WarningKind.Category] = [.unstableLeader] + (explainsOutage ? [.noLeader] : [])
-    let isRoutine = story?.warning.map { $0.missingStep == nil && routine.contains($0.kind.category) } ?? true
     let hasFinding = story?.told != nil || story?.failures.isEmpty == false
-    let isOwnRun = chapters.recording.isOwnRun && !result.symbols.run.declaresKind
-    let hasIncident = !isOwnRun && (cluster?.current.isEmpty == false || cluster?.state == .outage)
-    return isRoutine && !hasFinding && !hasIncident ? chapters : nil
+    guard !hasFinding else { return nil }
+    if let warning = story?.warning, !Self.isRoutine(warning, in: chapters) { return nil }
+    // In a program's own run, the faults are injected.
+    if chapters.recording.isOwnRun, !result.symbols.run.declaresKind { return chapters }
+    let hasIncident = cluster?.current.isEmpty == false || cluster?.state == .outage
+    return hasIncident ? nil : chapters
+  }
+
+  /// Whether the chapters account for a warning.
+  private static func isRoutine(_ warning: ClusterWarning, in chapters: Chapters) -> Bool {
+    guard warning.missingStep == nil else { return false }
+    if warning.kind.category == .unstableLeader { return true }
+    guard warning.kind.category == .noLeader else { return false }
+    // A run may end in the middle of an election.
+    let endsAfterFault = warning.kind == .leaderless && chapters.total.faults > 0
+    return chapters.endsWithWorkingLeader || endsAfterFault
   }
 
   /// What a stalled run's first line says about safety: one word if nothing qualifies it.
@@ -112,10 +147,11 @@ package struct Headline {
     let brief = conformity(of: report, context, diagnosis, isBrief: true)
     let parts = CheckedParts(report, context: context)
     let isUnqualified = brief == "no safety violation" + parts.words.checked
-    return isUnqualified
-      ? "safe" + parts.safeParts : brief
+    return isUnqualified ? "safe" + parts.safeParts : brief
   }
 
+  /// The claim of a conforming run, with the first thing that limits it.
+  ///
   /// - Parameter isBrief: whether to name only what was checked.
   private static func conformity(
     of report: CheckReport, _ context: ReportContext, _ diagnosis: Diagnosis, isBrief: Bool = false
@@ -124,12 +160,13 @@ package struct Headline {
     let isSuspected = open.contains { $0.kind.category == .suspectedViolation } || !report.doubts.isEmpty
     let count = report.properties.count
     let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
-    let violation = report.isRestricted && count > 0 ? "violation of \(chosen)" : "safety violation"
+    let hasChosenProperties = report.isRestricted && count > 0
+    let violation = hasChosenProperties ? "violation of \(chosen)" : "safety violation"
     let claim = isSuspected ? "no proven \(violation)" : "no \(violation)"
     if context.unfinishedCount > 0 { return "\(claim) in the part that was read" }
     if !report.allowed.isEmpty { return "\(claim) apart from what is allowed" }
     if !report.serversInParts.isEmpty { return "\(claim) where the order is known" }
-    if report.isRestricted, count > 0 { return claim }
+    if hasChosenProperties { return claim }
     if context.tally.gaps > 0 || report.unusedEvidence.contains(where: { $0.reason == .stepsAfterGap }) {
       return "\(claim) as far as the trace's gaps allow a check"
     }

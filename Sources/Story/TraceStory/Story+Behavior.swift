@@ -1,5 +1,9 @@
 package import TraceCore
 
+/// Chooses the steps that tell a model checker's behavior.
+///
+/// The steps stay in the order of their states. Each has a rank, and an output that lacks room keeps the lowest ranks, so the wrong step
+/// must come first. `BehaviorStoryTests` and `BehaviorReportTests` test it.
 extension Story {
   /// The most steps that are chosen by their values.
   private static let relatedMaximum = 14
@@ -11,6 +15,7 @@ extension Story {
     let lines = isCorrect ? report.chapters[found.group]?.lines ?? [] : []
     let numbers = Dictionary(behavior.states.map { ($0.position, $0.number) }) { first, _ in first }
     let told = lines.compactMap { numbers[$0] }.uniqued
+    // A correct run is told by its chapters, if they have enough states.
     let ranked = told.count > 2 ? told : Self.rankedStates(of: behavior, found, wrong, report)
     let ranks = Dictionary(zip(ranked, 0...)) { first, _ in first }
     let steps = behavior.states.compactMap { state -> Step? in
@@ -53,26 +58,34 @@ extension Story {
       let restarts = behavior.states.dropFirst().filter { $0.events.contains { $0.kind == .crash } }
       told.formUnion(restarts.suffix(2).map(\.number))
     }
-    // FizzBee may print a crash after the state that fails.
-    if let last = behavior.states.last, behavior.checker == "FizzBee",
-      last.action?.name.hasPrefix("crash") == true,
-      let outcome = found.outcome, outcome.state < last.number, wrong?.state != last.number
-    {
-      told.remove(last.number)
-    }
-    let isFinite = behavior.ending == .finite
+    if let crash = lateCrash(in: behavior, found), crash != wrong?.state { told.remove(crash) }
+
     let first = [wrong?.state, told.max(), found.outcome?.state].compactMap(\.self)
-    let proof = (first + (wrong?.evidence ?? []).reversed()).filter(told.contains)
-    let leading = wrong == nil && isFinite ? Array(related.prefix(3)) : []
-    let decisions = behavior.states.reversed().filter { told.contains($0.number) && $0.hasDecision }.map(
-      \.number)
-    let rest = related.prefix(behavior.hasNoServers || report.verdict == .inconclusive ? .max : 8)
-    let tiers: [[Int]] = [
-      proof, leading, wrong == nil ? [] : decisions, told.sorted(by: >), isFinite ? Array(rest) : [],
-      // TLC needs every step of a run that it has shortened.
-      behavior.origin == .shortened ? numbers.reversed() : [],
-    ]
+    let evidence = wrong?.evidence ?? []
+    let proof = (first + evidence.reversed()).filter(told.contains)
+    let isFinite = behavior.ending == .finite
+    var tiers = [proof]
+    if wrong != nil {
+      let decisions = behavior.states.reversed().filter { told.contains($0.number) && $0.hasDecision }
+      tiers.append(decisions.map(\.number))
+    } else if isFinite {
+      tiers.append(Array(related.prefix(3)))
+    }
+    tiers.append(told.sorted(by: >))
+    if isFinite {
+      let hasOnlyValues = behavior.hasNoServers || report.verdict == .inconclusive
+      tiers.append(Array(related.prefix(hasOnlyValues ? .max : 8)))
+    }
+    // TLC needs every step of a run that it has shortened.
+    if behavior.origin == .shortened { tiers.append(numbers.reversed()) }
     return Array(tiers.joined()).uniqued
+  }
+
+  /// The last state, if it is a crash that FizzBee prints after the state that fails.
+  private static func lateCrash(in behavior: CheckedBehavior, _ found: BehaviorStory) -> Int? {
+    guard behavior.checker == "FizzBee", let last = behavior.states.last else { return nil }
+    guard last.action?.name.hasPrefix("crash") == true, let outcome = found.outcome else { return nil }
+    return outcome.state < last.number ? last.number : nil
   }
 }
 

@@ -2,6 +2,9 @@ import RaftTraceChecker
 import TraceFormat
 
 /// The title of a correct run, which names each fault and its effect once.
+///
+/// It groups the turns of the `Chapters` into episodes, and words one clause for each; if there are many, or some were dropped, it only
+/// counts them. `ChapterTests` tests it.
 extension ChapterWords {
   /// More episodes than this are counted.
   private static let episodeMaximum = 3
@@ -13,7 +16,15 @@ extension ChapterWords {
     var losses: [ChapterFact] = []
 
     var losers: [ServerID] { losses.flatMap(\.servers).uniqued }
-    var victims: [ServerID] { cause.map { $0.fault != nil || $0.isReturn ? $0.servers : [] } ?? losers }
+    var victims: [ServerID] {
+      guard let cause else { return losers }
+      return cause.isFaultOrReturn ? cause.servers : []
+    }
+
+    /// Whether its clause names no other servers, so that the next clause can leave these out.
+    func isOnly(about servers: [ServerID]) -> Bool {
+      cause?.servers == servers && Set(losers).isSubset(of: servers)
+    }
 
     /// Whether a further loss is one of the same entries, or the first of a server that the fault has hit.
     func explains(_ fact: ChapterFact) -> Bool {
@@ -30,10 +41,12 @@ extension ChapterWords {
     guard chapters.hasAllTurns, episodes.count <= Self.episodeMaximum else {
       return countedTitle.asSentenceStart
     }
-    let effect = episodes.sole.flatMap { $0.losses.isEmpty ? $0.cause.flatMap(self.effect) : nil }
-    return
-      (episodes.indices.map { clause(episodes[$0], after: episodes[..<$0]) }.joined(separator: ", then ")
-      + (effect ?? "")).asSentenceStart
+    let clauses = episodes.indices.map { clause(episodes[$0], after: episodes[..<$0]) }
+    var title = clauses.joined(separator: ", then ")
+    if let only = episodes.sole, only.losses.isEmpty, let effect = only.cause.flatMap(self.effect) {
+      title += effect
+    }
+    return title.asSentenceStart
   }
 
   private var titleWithoutFault: String {
@@ -54,7 +67,8 @@ extension ChapterWords {
     for turn in chapters.turns {
       let isKnownVictim = episodes.contains { $0.victims.contains(where: turn.servers.contains) }
       if turn.loss == nil {
-        if !turn.isReturn || !isKnownVictim { episodes.append(Episode(cause: turn)) }
+        let endsEarlierFault = turn.isReturn && isKnownVictim
+        if !endsEarlierFault { episodes.append(Episode(cause: turn)) }
       } else if let place = episodes.lastIndex(where: { $0.explains(turn) }) {
         episodes[place].losses.append(turn)
       } else {
@@ -70,12 +84,10 @@ extension ChapterWords {
       let occasion = episode.losses[0].isReturn ? "in a restart" : "after a change of leader"
       return "\(names(episode.losers)) \(loss ?? "") \(occasion)"
     }
-    let hasSameSubject =
-      earlier.last.map { $0.cause?.servers == cause.servers && Set($0.losers).isSubset(of: cause.servers) }
-      == true
+    let hasSameSubject = earlier.last?.isOnly(about: cause.servers) == true
     let isRepeated = earlier.contains { $0.cause?.servers == cause.servers && $0.cause?.kind == cause.kind }
-    let fault =
-      (hasSameSubject ? "" : names(cause.servers) + " ") + deed(cause) + (isRepeated ? " again" : "")
+    var fault = hasSameSubject ? deed(cause) : "\(names(cause.servers)) \(deed(cause))"
+    if isRepeated { fault += " again" }
     guard let loss else { return fault }
     return Set(episode.losers) == Set(cause.servers)
       ? "\(fault) and \(loss)" : "\(fault), and \(names(episode.losers)) \(loss)"
@@ -83,12 +95,15 @@ extension ChapterWords {
 
   /// What follows from the only fault of a run: a new leader, a catch-up, or neither.
   private func effect(of fault: ChapterFact) -> String? {
-    guard fault.fault != nil || fault.isReturn else { return nil }
+    guard fault.isFaultOrReturn else { return nil }
     let later = chapters.facts.drop { $0.line != fault.line || $0.servers != fault.servers }
     let earlierLeader = chapters.facts[..<later.startIndex].last { $0.electedTerm != nil }?.servers
     if let place = later.firstIndex(where: { $0.electedTerm != nil }), let term = later[place].electedTerm {
-      let isSuccessor = earlierLeader != nil && earlierLeader != later[place].servers
-      let deed = isSuccessor ? "takes over" : earlierLeader == nil ? "is elected" : "is elected again"
+      let isSameLeader = earlierLeader == later[place].servers
+      let deed =
+        if earlierLeader == nil { "is elected" } else if isSameLeader { "is elected again" } else {
+          "takes over"
+        }
       return ", and \(names(later[place].servers)) \(deed) in term \(term)\(delay(in: later[..<place]) ?? "")"
     }
     let repairs = later.filter { $0.repair != nil && fault.servers.contains(where: $0.servers.contains) }
@@ -123,10 +138,15 @@ extension ChapterWords {
     let losses = facts.compactMap(\.loss)
     guard let largest = losses.max(by: { $0.count < $1.count }) else { return nil }
     let verb = Set(facts.flatMap(\.servers)).count == 1 ? "loses" : "lose"
-    let kind =
-      facts.contains(where: \.isReturn) || losses.contains(where: \.mayBeCommitted) ? "" : "uncommitted "
+    let mayBeCommitted = facts.contains(where: \.isReturn) || losses.contains(where: \.mayBeCommitted)
+    let kind = mayBeCommitted ? "" : "uncommitted "
     let isEqual = losses.allSatisfy { $0.count == largest.count }
-    let bound = largest.mayBeMore && isEqual ? "at least " : isEqual ? "" : "up to "
+    let bound = if !isEqual { "up to " } else if largest.mayBeMore { "at least " } else { "" }
     return "\(verb) \(bound)\(Numerals.count(largest.count, kind + "entry", kind + "entries"))"
   }
+}
+
+extension ChapterFact {
+  /// False for a change of members, which hits no server.
+  fileprivate var isFaultOrReturn: Bool { fault != nil || isReturn }
 }

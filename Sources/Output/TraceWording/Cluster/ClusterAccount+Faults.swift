@@ -1,6 +1,10 @@
 package import RaftTraceChecker
 import TraceFormat
 
+/// Lists what is wrong with a cluster when its logs end.
+///
+/// It takes the open incidents and warnings, and decides what each adds to the paragraph about the state. No line is cited twice, and no
+/// advice is given twice. `ClusterScreenTests` and `PastedLogTests` test it.
 extension ClusterAccount {
   /// What a report shows of an open incident or warning; the first screen and the viewer lay out the same list.
   package struct Finding {
@@ -28,8 +32,9 @@ extension ClusterAccount {
 
     /// Whether it only says what failed, or what another fault brings about.
     package var isConsequence: Bool {
-      guard let incident = says?.incident, incident.impact == .none else { return !isAdvised }
-      return !isAdvised || incident.cause?.role == .operation || incident.cause?.effect == .empty
+      guard isAdvised else { return true }
+      guard let incident = says?.incident, incident.impact == .none else { return false }
+      return incident.cause?.role == .operation || incident.cause?.effect == .empty
     }
 
     package var says: IncidentSentences? { if case .incident(let says) = source { says } else { nil } }
@@ -37,12 +42,7 @@ extension ClusterAccount {
 
   /// The incidents, one for each cause and its servers, then the other causes in a paste, then one warning of each kind.
   package func findings(_ words: StatisticsSentences) -> [Finding] {
-    // A fatal line that names its cause needs no general advice on fatal errors.
-    let hasFatalCause = otherCauses.contains { $0.evidence.all(Problem.self).first?.level == .fatal }
-    let own = current.filter { incident in
-      !hasFatalCause || incident.cause?.role != .operation
-        || paste?.errors.contains { $0.cause == incident.cause } == true
-    }.map { IncidentSentences($0, words) }.uniqued(by: \.cause)
+    let own = shownIncidents.map { IncidentSentences($0, words) }.uniqued(by: \.cause)
     let linkErrors = otherCauses.filter { own.first?.incident.accounts(forFailedLinksOf: $0) == true }
     let all = own + otherCauses.filter { !linkErrors.contains($0) }.map { IncidentSentences($0, words) }
     let warned = warnings.withoutIncidents.uniqued(by: \.kind)
@@ -51,25 +51,33 @@ extension ClusterAccount {
     var quoted: Set<Cause?> = [nil]
     var findings = all.enumerated().map { i, says in
       let incident = says.incident
+      let isFirst = i == 0
+      let isOtherCause = i >= own.count
+      let isCauseSaid = isOtherCause && stated.causes.contains(incident.cause)
+      let isSaid = stated.incidents.contains(incident) || isCauseSaid
+      let label = if isOtherCause { "Error:" } else if isFirst { "\(says.label):" } else { "Also:" }
+      var heading = says.cause.map { (label: label, text: $0) }
+      if paste != nil, all.count == 1, isSaid, let remarks = says.remarksOnState {
+        heading = ("Details:", remarks)
+      }
+
+      let isTopicOfState = paste == nil ? all.count == 1 : isFirst
       let isLeaderless = incident.cause?.effect == .noLeader && incident.impact == .noLeader
-      let isSaid =
-        stated.incidents.contains(incident) || i >= own.count && stated.causes.contains(incident.cause)
-      let label = i >= own.count ? "Error:" : i == 0 ? "\(says.label):" : "Also:"
-      let remarks = paste != nil && all.count == 1 && isSaid ? says.remarksOnState : nil
+      let isCauseInState = isSaid && says.stateIncludesCause
+      let cited = Set(all[..<i].flatMap(\.incident.lines) + deciding)
       var finding = Finding(
-        source: .incident(says),
-        heading: (remarks ?? says.cause).map { (remarks == nil ? label : "Details:", $0) },
-        isStated: (all.count == 1 || paste != nil && i == 0)
-          && (isLeaderless || isSaid && says.stateIncludesCause),
-        support: support(of: says, besides: Set(all[..<i].flatMap(\.incident.lines) + deciding)),
-        earlierAdvice: advice)
+        source: .incident(says), heading: heading,
+        isStated: isTopicOfState && (isLeaderless || isCauseInState),
+        support: support(of: says, besides: cited), earlierAdvice: advice)
       if let paste {
         if quoted.insert(incident.cause).inserted {
           finding.quotations = paste.errors.filter { $0.cause == incident.cause }
         }
-        if i == 0 { finding.quotations += paste.errors.filter { linkErrors.map(\.cause).contains($0.cause) } }
-        finding.isAdvised =
-          i == 0 || !incident.isSign || all[..<i].allSatisfy(\.incident.isVague) && !incident.isVague
+        if isFirst {
+          finding.quotations += paste.errors.filter { linkErrors.map(\.cause).contains($0.cause) }
+        }
+        let isFirstClearCause = !incident.isVague && all[..<i].allSatisfy(\.incident.isVague)
+        finding.isAdvised = isFirst || !incident.isSign || isFirstClearCause
       }
       if finding.isAdvised {
         advice.formUnion([true, false].flatMap { incident.advice(words, isBrief: $0) }.map(\.text))
@@ -78,9 +86,9 @@ extension ClusterAccount {
     }
     for warning in warned {
       // The warning that the paragraph begins with comes before the errors without an effect.
-      let isFirst =
-        warning.kind == stated.warnings.first
-        && (findings.isEmpty || paste != nil && stated.incidents.isEmpty)
+      let pasteHasNoIncident = paste != nil && stated.incidents.isEmpty
+      let mayLead = findings.isEmpty || pasteHasNoIncident
+      let isFirst = mayLead && warning.kind == stated.warnings.first
       let finding = Finding(
         source: .warning(warning), heading: ("Warning:", warning.sentence(words)), isStated: isFirst,
         support: warning.facts, isAdvised: findings.count == all.count && own.allSatisfy(\.incident.isVague))
@@ -89,12 +97,22 @@ extension ClusterAccount {
     return findings
   }
 
+  /// A fatal line that names its cause needs no general advice on fatal errors.
+  private var shownIncidents: [Incident] {
+    let hasFatalCause = otherCauses.contains { $0.evidence.all(Problem.self).first?.level == .fatal }
+    guard hasFatalCause else { return current }
+    return current.filter { incident in
+      guard incident.cause?.role == .operation else { return true }
+      return paste?.errors.contains { $0.cause == incident.cause } == true
+    }
+  }
+
   /// The causes in a paste that no open incident has; a warning says more about a panic than that it was fatal.
   private var otherCauses: [Incident] {
     let warned = warnings.flatMap(\.evidence)
     return (paste?.explanations ?? []).filter { other in
-      !current.contains { $0.cause == other.cause }
-        && !(other.cause?.role == .operation && other.lines.allSatisfy(warned.contains))
+      let isWarnedOf = other.cause?.role == .operation && other.lines.allSatisfy(warned.contains)
+      return !isWarnedOf && !current.contains { $0.cause == other.cause }
     }
   }
 
@@ -102,18 +120,21 @@ extension ClusterAccount {
     var cited = cited
     let incident = says.incident
     let rest = incident.evidence.filter { $0.mainLine.map { cited.insert($0).inserted } ?? true }
-    let needsAll = incident.isVague || says.decidingLine == nil && rows.isEmpty
+    let showsNoLine = says.decidingLine == nil && rows.isEmpty
+    let needsAll = incident.isVague || showsNoLine
     // The numbers in a panic may show which entries were lost.
-    let losses: [any Fact] = group.warnings.flatMap(\.facts).all(ServerPanic.self).filter {
-      $0.missing != nil && incident.cause?.role == .operation
-        && $0.lines.contains(where: incident.lines.contains)
+    let losses: [any Fact] = group.warnings.flatMap(\.facts).all(ServerPanic.self).filter { panic in
+      guard panic.missing != nil, incident.cause?.role == .operation else { return false }
+      return panic.lines.contains(where: incident.lines.contains)
     }
-    // Each error of a paste is quoted under its own cause.
-    guard paste == nil else {
-      return losses + (needsAll || incident.impact == .noLeader ? rest.filter { !($0 is Problem) } : [])
+    if paste != nil {
+      guard needsAll || incident.impact == .noLeader else { return losses }
+      // Each error of a paste is quoted under its own cause.
+      return losses + rest.filter { !($0 is Problem) }
     }
-    return losses
-      + (needsAll ? rest : says.decidingLine?.isFatal == true ? rest.filter { $0 is Problem } : [])
+    if needsAll { return losses + rest }
+    guard says.decidingLine?.isFatal == true else { return losses }
+    return losses + rest.filter { $0 is Problem }
   }
 }
 

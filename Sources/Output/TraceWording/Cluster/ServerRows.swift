@@ -2,6 +2,9 @@ import RaftTraceChecker
 import TraceFormat
 
 /// The rows of the servers that are affected when the logs end: the worst condition of each, and its reason.
+///
+/// It makes an `Entry` for each fault, culprit and server without a leader, in that order, and a server keeps its first. Entries that read
+/// alike share a row. A condition that is a guess says "probably" (law 1). `ClusterScreenTests` tests it.
 struct ServerRows {
   private struct Entry {
     let party: Party
@@ -25,24 +28,28 @@ struct ServerRows {
     guard !course.open.isAboutSplit else { return [] }
     // A stray server and the others know each other only by IDs that are no longer valid.
     let hasStray = course.open.incidents.contains(where: \.isStray)
-    let ledgers = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasStray }.compactMap(
-      \.ledger)
-    let entries =
-      (ledgers.flatMap(faults) + course.open.incidents.flatMap(culprits) + ledgers.flatMap(withoutLeader))
-      .uniqued { words.name($0.party) }
+    let running = course.clusters.filter { !$0.history.finalState.hasShutDown }
+    let ledgers = hasStray ? [] : running.compactMap(\.ledger)
+    let all =
+      ledgers.flatMap(faults) + course.open.incidents.flatMap(culprits) + ledgers.flatMap(withoutLeader)
+    let entries = all.uniqued { words.name($0.party) }
     guard entries.count > 1 || entries.contains(where: { times.span(since: $0.since) != nil }) else {
       return []
     }
-    return entries.grouped { [$0.condition, $0.reason, times.span(since: $0.since)] }.map { alike in
-      let first = alike[0]
-      let names = alike.map { name($0.party) }.sorted(by: NaturalOrder.isBefore)
-      let bound =
-        first.isNoticedLate && course.open.isRecent(first.since, within: Thresholds.retry) ? "over " : ""
-      return ClusterAccount.Row(
-        servers: names.joined(separator: ", "),
-        condition: first.condition + (times.span(since: first.since).map { " for \(bound)\($0)" } ?? ""),
-        reason: first.reason, line: first.line, claims: alike.flatMap(\.claims), incident: first.incident)
+    return entries.grouped { [$0.condition, $0.reason, times.span(since: $0.since)] }.map(row)
+  }
+
+  private func row(of alike: [Entry]) -> ClusterAccount.Row {
+    let first = alike[0]
+    let names = alike.map { name($0.party) }.sorted(by: NaturalOrder.isBefore)
+    var condition = first.condition
+    if let span = times.span(since: first.since) {
+      let isLowerBound = first.isNoticedLate && course.open.isRecent(first.since, within: Thresholds.retry)
+      condition += isLowerBound ? " for over \(span)" : " for \(span)"
     }
+    return ClusterAccount.Row(
+      servers: names.joined(separator: ", "), condition: condition, reason: first.reason, line: first.line,
+      claims: alike.flatMap(\.claims), incident: first.incident)
   }
 
   private func name(_ party: Party) -> String {
@@ -57,13 +64,12 @@ struct ServerRows {
     let links = ledger.current(.cutOff).filter { link in
       link.says.count == nil && !absences.contains { $0.subject == link.subject }
     }
-    return (absences + ledger.current(.absent, .cannotJoin, .failing, .keepsFailing) + links).flatMap {
-      claim in
+    let claims = absences + ledger.current(.absent, .cannotJoin, .failing, .keepsFailing) + links
+    return claims.flatMap { claim in
       let isAboutPeers =
         claim.kind == .cutOff && ledger.cause(of: claim)?.says.subjects != claim.says.subjects
-      return (isAboutPeers ? claim.says.others : claim.says.subjects).filter { !removed.contains($0) }.map {
-        entry($0, claim, ledger)
-      }
+      let parties = isAboutPeers ? claim.says.others : claim.says.subjects
+      return parties.filter { !removed.contains($0) }.map { entry($0, claim, ledger) }
     }
   }
 
@@ -82,25 +88,28 @@ struct ServerRows {
     let cause = ledger.cause(of: claim)
     let incident = course.open.incidents.first { $0.cause == cause?.says.cause && $0.culprits == [party] }
     let isGuess = claim.isGuess && [.down, .absent, .unreachable].contains(claim.kind)
-    let reason = cause?.says.cause.map {
-      IncidentSentences.reason($0, isGuess: !isGuess && incident?.isGuess ?? (cause?.isGuess == true), words)
-    }
+    // One "probably" in a row is enough.
+    let doubtsReason = !isGuess && incident?.isGuess ?? (cause?.isGuess == true)
+    let reason = cause?.says.cause.map { IncidentSentences.reason($0, isGuess: doubtsReason, words) }
+    let begin = (claim.fact as? ProcessStop)?.downSince ?? claim.during.begin
+    let isProbablyKilled = cause?.says.cause == Cause.killed && cause?.isGuess == true
+    let decidingLine = incident.flatMap { IncidentSentences($0, words).decidingLine?.position }
     return Entry(
-      party: party, condition: isGuess ? "probably \(condition)" : condition,
-      since: claim.kind == .keepsFailing
-        ? nil : (claim.fact as? ProcessStop)?.downSince ?? claim.during.begin,
-      isNoticedLate: claim.kind == .unreachable
-        || cause?.says.cause == Cause.killed && cause?.isGuess == true, reason: reason ?? "",
-      line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }
-        ?? line(of: claim, ledger), claims: [claim] + cause.asList)
+      party: party,
+      condition: isGuess ? "probably \(condition)" : condition,
+      since: claim.kind == .keepsFailing ? nil : begin,
+      isNoticedLate: claim.kind == .unreachable || isProbablyKilled,
+      reason: reason ?? "",
+      line: decidingLine ?? line(of: claim, ledger),
+      claims: [claim] + cause.asList)
   }
 
   /// The servers that cause an incident although they take part.
   private func culprits(of incident: Incident) -> [Entry] {
     let sentences = IncidentSentences(incident, words)
-    guard incident.isOngoing, !incident.isVague, incident.impact != .split, incident.impact != .refusesWrites,
-      let cause = incident.cause
-    else { return [] }
+    guard incident.isOngoing, !incident.isVague, let cause = incident.cause else { return [] }
+    let isAboutWholeCluster = incident.impact == .split || incident.impact == .refusesWrites
+    guard !isAboutWholeCluster else { return [] }
     let condition =
       switch incident.impact {
       case .removed: "removed"

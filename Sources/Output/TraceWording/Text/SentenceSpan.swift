@@ -1,6 +1,9 @@
 import TraceFormat
 
 /// A piece of a sentence, for the outputs that can show code and links.
+///
+/// A sentence may quote a log, which anyone can write. So only words of a few safe bytes outside a quotation become code, and only the
+/// page that the advice itself cites becomes a link. Each output must still escape the text.
 package struct SentenceSpan: Hashable, Sendable {
   package enum Kind: String, Sendable {
     case prose
@@ -27,6 +30,7 @@ package struct SentenceSpan: Hashable, Sendable {
     var pieces = advice.unicodeScalars.split(separator: "`", omittingEmptySubsequences: false).map {
       Substring($0)
     }
+    // A last backtick without a partner stays prose.
     if pieces.count.isMultiple(of: 2), let last = pieces.popLast() { pieces[pieces.count - 1] += "`" + last }
     let link = link.flatMap { isWebAddress($0) ? $0 : nil }
     return joined(
@@ -48,30 +52,47 @@ package struct SentenceSpan: Hashable, Sendable {
     // The previous word, if it is code that this word can continue.
     var open: Substring?
     for (i, word) in words.enumerated() {
-      var core = word.drop { $0 == "(" }
-      while let last = core.last, ").,;:".contains(last) { core = core.dropLast() }
-      let before = word[..<core.startIndex]
-      let after = word[core.endIndex...]
-      let isSafe = !isQuoted && core.utf8.allSatisfy { $0.isWordByte || $0.isOne(of: "-=/.") }
-      let continues = isSafe && before.isEmpty && open.map { takes($0, core) } == true
-      let beginsCommand =
-        core == "raft-trace" && after.isEmpty && i + 1 < words.count && isCommand(words[i + 1])
-      let isCode =
-        continues || isSafe && (beginsCommand || isFlag(core) || isPage(core) || isAdvice && isPath(core))
-      let kind: Kind = isCode ? .code : link.map { $0 == core } == true ? .link : .prose
-      spans += [
-        SentenceSpan(kind: continues ? .code : .prose, text: (i > 0 ? " " : "") + before),
-        SentenceSpan(kind: kind, text: String(core)), SentenceSpan(kind: .prose, text: String(after)),
-      ]
+      let (before, core, after) = parts(of: word)
+      let isSafe = !isQuoted && hasOnlySafeBytes(core)
+      let isTaken = before.isEmpty && open.map { takes($0, core) } == true
+      let continues = isSafe && isTaken
+      let precedesCommand = after.isEmpty && words.dropFirst(i + 1).first.map(isCommand) == true
+      let beginsCommand = core == "raft-trace" && precedesCommand
+      let beginsCode = beginsCommand || isCodeAlone(core, isAdvice: isAdvice)
+      let isCode = isSafe && (isTaken || beginsCode)
+      let isLink = link.map { $0 == core } == true
+      let kind: Kind = if isCode { .code } else if isLink { .link } else { .prose }
+      let space = i > 0 ? " " : ""
+      spans.append(SentenceSpan(kind: continues ? .code : .prose, text: space + before))
+      spans.append(SentenceSpan(kind: kind, text: String(core)))
+      spans.append(SentenceSpan(kind: .prose, text: String(after)))
       open = isCode && after.isEmpty ? core : nil
       if let mark = word.last(where: { $0 == "“" || $0 == "”" }) { isQuoted = mark == "“" }
     }
     return spans
   }
 
+  /// A word apart from the parentheses and punctuation around it.
+  private static func parts(of word: Substring) -> (before: Substring, core: Substring, after: Substring) {
+    var core = word.drop { $0 == "(" }
+    while let last = core.last, ").,;:".contains(last) { core = core.dropLast() }
+    return (word[..<core.startIndex], core, word[core.endIndex...])
+  }
+
+  private static func hasOnlySafeBytes(_ word: Substring) -> Bool {
+    word.utf8.allSatisfy { $0.isWordByte || $0.isOne(of: "-=/.") }
+  }
+
+  private static func isCodeAlone(_ word: Substring, isAdvice: Bool) -> Bool {
+    if isFlag(word) || isPage(word) { return true }
+    return isAdvice && isPath(word)
+  }
+
   /// Whether a word belongs to the command or flag before it.
   private static func takes(_ previous: Substring, _ word: Substring) -> Bool {
-    previous == "raft-trace" || isFlag(word) || isFlag(previous) && word.contains("=")
+    if previous == "raft-trace" || isFlag(word) { return true }
+    // The value of an option, such as KEY=VALUE.
+    return isFlag(previous) && word.contains("=")
   }
 
   /// The commands that sentences recommend; after any other word, "raft-trace" is the subject of a sentence.

@@ -1,6 +1,9 @@
 import TraceFormat
 
 /// Writes the steps of a story as one list, with the wrong ones marked; no sentence is cut short.
+///
+/// A row has a mark, perhaps a time, the line's place, the sentence, and perhaps its place in the source code. The columns are chosen once
+/// for all steps, so that they line up. It only lays out; `RunStory` has chosen and worded the steps.
 struct StoryList {
   /// The fewest columns of a sentence that has its place in the source code beside it.
   private static let widthBesideCallers = 40
@@ -19,12 +22,9 @@ struct StoryList {
     let timeWidth = showsTimes ? ClockWords.timeWidth + 2 : 0
     let widths = steps.compactMap(\.line).map { timeWidth + rows.place($0).text.count + 4 }
     let column = widths.filter { $0 + EventRows.sentenceWidthMinimum <= page.width }.max() ?? 4
-    let callers = steps.map { step -> String? in
-      guard let caller = step.line?.caller.map({ VisibleText.escaped(symbols[$0]) }) else { return nil }
-      return step.sentence.contains(caller) ? nil : caller
-    }
-    let callerColumn = callers.compactMap { $0?.count }.max().map { page.width - $0 }
-      .flatMap { $0 - 2 - column >= Self.widthBesideCallers ? $0 : nil }
+    let callers = steps.map(caller)
+    let callerColumn = self.column(of: callers, besideSentencesAt: column, on: page)
+    let hasWrongStep = steps.contains(where: \.isWrong)
     var date: String?
     for (step, caller) in zip(steps, callers) {
       guard let line = step.line else {
@@ -36,22 +36,46 @@ struct StoryList {
         page.paragraph(day, .remark, indent: 2)
         date = day
       }
-      let cells = [
-        step.isWrong ? TextSpan("> ", .violated) : TextSpan(step.isSummary ? "~ " : "  "),
-        TextSpan((time.map(rows.clock.time) ?? "").padded(to: timeWidth)), rows.place(line),
-      ]
+      let clock = TextSpan((time.map(rows.clock.time) ?? "").padded(to: timeWidth))
+      let sentence = TextSpan(step.sentence, step.isWrong ? .heading : .plain)
+      let tail = callerColumn == nil ? nil : caller.map { TextSpan.location($0) }
       page.row(
-        cells, column: column, [TextSpan(step.sentence, step.isWrong ? .heading : .plain)],
-        tail: callerColumn == nil ? nil : caller.map { .location($0) }, tailColumn: callerColumn)
+        [mark(of: step), clock, rows.place(line)], column: column, [sentence], tail: tail,
+        tailColumn: callerColumn)
       if let text = symbols.quotation(ofLine: line) {
-        let indent = column + text.count <= page.width ? column : 4
+        let indent = indent(forWidth: text.count, below: column, on: page)
         page.paragraph(text, .remark, indent: indent, hanging: indent + 1)
       }
       // A line for each caller would cost the story its steps.
-      if callerColumn == nil, let caller, step.isWrong || !steps.contains(where: \.isWrong) {
-        let indent = column + caller.count + 3 <= page.width ? column : 4
+      let deservesLine = step.isWrong || !hasWrongStep
+      if callerColumn == nil, deservesLine, let caller {
+        let indent = indent(forWidth: "at ".count + caller.count, below: column, on: page)
         page.flow([TextSpan("at"), .location(caller)], indent: indent)
       }
     }
+  }
+
+  private func mark(of step: RunStory.Step) -> TextSpan {
+    if step.isWrong { return TextSpan("> ", .violated) }
+    return TextSpan(step.isSummary ? "~ " : "  ")
+  }
+
+  /// The step's place in the source code, unless its sentence names it.
+  private func caller(of step: RunStory.Step) -> String? {
+    guard let caller = step.line?.caller.map({ VisibleText.escaped(symbols[$0]) }) else { return nil }
+    return step.sentence.contains(caller) ? nil : caller
+  }
+
+  /// The column of the callers at the right margin; nil if there are none, or they would leave the sentences too little room.
+  private func column(of callers: [String?], besideSentencesAt sentences: Int, on page: TextPage) -> Int? {
+    guard let widest = callers.compactMap({ $0?.count }).max() else { return nil }
+    let column = page.width - widest
+    let sentenceWidth = column - 2 - sentences
+    return sentenceWidth >= Self.widthBesideCallers ? column : nil
+  }
+
+  /// A further line begins below its sentence if it fits there.
+  private func indent(forWidth width: Int, below column: Int, on page: TextPage) -> Int {
+    column + width <= page.width ? column : 4
   }
 }
