@@ -11,16 +11,12 @@ package struct TestNetwork: Equatable, Sendable {
   /// Whether a link between two servers is cut in either direction.
   package func separates(_ a: ServerID, _ b: ServerID) -> Bool { blocks(a, to: b) || blocks(b, to: a) }
 
-  /// Whether the links leave a server without a majority: by themselves, or by keeping it from one of too few running voters.
+  /// Whether the links leave a server without a majority, whichever servers run.
   ///
   /// This is the one definition of a partition.
-  package func cutsOff(
-    _ server: ServerID, among voters: [ServerID], isDown: (ServerID) -> Bool = { _ in false }
-  ) -> Bool {
+  package func cutsOff(_ server: ServerID, among voters: [ServerID]) -> Bool {
     guard !cutLinks.isEmpty else { return false }
-    let linked = voters.filter { $0 == server || !blocks(server, to: $0) }
-    let reached = linked.count { $0 == server || !isDown($0) }
-    let missesRunningVoter = voters.contains { !linked.contains($0) && !isDown($0) }
-    return 2 * (missesRunningVoter ? reached : linked.count) <= voters.count
+    let linked = voters.count { $0 == server || !blocks(server, to: $0) }
+    return 2 * linked <= voters.count
   }
 }

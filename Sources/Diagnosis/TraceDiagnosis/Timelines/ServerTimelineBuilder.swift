@@ -29,7 +29,9 @@ struct ServerTimelineBuilder {
     let role = finalRole(after: spans.last)
     if let last = periods.last { periods.cover(with: role.part(from: last.during.end)) }
     let partitions = recordedPartitions
-    for silence in silences where !partitions.contains(where: { $0.during.overlaps(silence.during) }) {
+    for (timeout, silence) in silences
+    where !partitions.contains(where: { $0.during.overlaps(silence.during) }) {
+      if let timeout { periods.cover(with: timeout) }
       periods.cover(with: silence)
     }
     if health.condition == .failing { periods.cover(with: health, sparing: [.leader]) }
@@ -195,7 +197,9 @@ struct ServerTimelineBuilder {
   // MARK: - Faults
 
   /// A leader that its followers stopped hearing is silent until it logs another role, which is always a guess.
-  private var silences: [Period] {
+  ///
+  /// Followers notice that only after a timeout, so its role is unknown for a while before.
+  private var silences: [(timeout: Period?, silence: Period)] {
     claims(.leadershipEnded).compactMap { claim in
       guard let end = claim.leadershipEnd, end.reason == .silent, let from = bounds(end.moment).latest
       else { return nil }
@@ -203,7 +207,11 @@ struct ServerTimelineBuilder {
         if role.condition == .leader { return role.term != end.leadership.term }
         return ![.unknown, .up].contains(role.condition)
       }
-      return period(.silent, from, next?.during.begin ?? seen.end, isGuess: true, line: end.lines.first)
+      let until = next?.during.begin ?? seen.end
+      let silence = period(.silent, from, until, isGuess: true, line: end.lines.first)
+      let served = max(bounds(end.moment).earliest ?? .distantPast, from - Thresholds.present)
+      let hasLedBefore = seen.time(end.leadership.start) < served
+      return (hasLedBefore ? period(.unknown, served, from, line: nil) : nil, silence)
     }
   }
 
@@ -305,8 +313,10 @@ struct ServerTimelineBuilder {
     let rest = period(hasStarted ? .unknown : .possiblyDown, to, next, line: line)
     guard from < to else {
       // Only the next start shows the end, so the server may have been down since its last sign of life.
-      let sign = periods.overlapping(Interval(.distantPast, to)).last {
-        ![.unknown, .down].contains($0.condition)
+      let sign = periods.overlapping(Interval(.distantPast, to)).last { period in
+        // Followers that were killed together with their leader never log its loss.
+        let isOnlyFollowed = period.condition == .leader && period.isGuess
+        return !isOnlyFollowed && ![.unknown, .down].contains(period.condition)
       }
       return [
         period(.possiblyDown, max(earliest ?? to, sign?.during.end ?? .distantPast), to, line: line), rest,

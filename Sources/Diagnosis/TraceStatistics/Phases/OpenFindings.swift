@@ -126,8 +126,9 @@ package struct OpenFindings: Sendable {
       return kind == .stateLost ? warnings.append(warning) : interventions.append(warning)
     default: break
     }
-    let isOver =
-      group?.isOver == true || kind == .slowServer && group?.hasRejoined(warning.servers, after: last) == true
+    let endsWithRejoining = kind == .slowServer || kind == .noQuorum && warning.claims.isEmpty
+    let hasRejoined = endsWithRejoining && group?.hasRejoined(warning.servers, after: last) == true
+    let isOver = group?.isOver == true || hasRejoined
     let lasts = group?.leader.map { outlasts(warning, electionAt: $0.during.begin) } ?? isLate
     if !isOver, lasts || !warning.claims.isEmpty {
       warnings.append(warning)
@@ -255,7 +256,7 @@ extension StatisticsReport.Group {
   /// Whether the cluster was shut down, or a later lifetime has replaced it.
   fileprivate var isOver: Bool { history.isReplaced || history.finalState.hasShutDown }
 
-  /// Whether servers that reported a stall, which they do when it is over, then began to follow the leader.
+  /// Whether servers began to follow the leader after the last line of a stall, or of their unanswered campaigns.
   fileprivate func hasRejoined(_ servers: [ServerID], after report: WallTime?) -> Bool {
     guard let report, leader != nil, !servers.isEmpty else { return false }
     return servers.allSatisfy { server in

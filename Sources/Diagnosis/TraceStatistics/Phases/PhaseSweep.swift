@@ -81,17 +81,7 @@ struct PhaseSweep {
   /// The periods in which a server's timeline does not show it working, and those between two of its faults.
   private static func doubts(in ledger: Ledger, between faults: [ClusterFault]) -> [Doubt] {
     let elections = ledger.all(.elected).map(\.during.begin)
-    var doubts = ledger.timelines.servers.flatMap { timeline in
-      timeline.periods.compactMap { period -> Doubt? in
-        var during = period.during
-        // A silent leader's successor misses it within seconds, if it is still out.
-        if period.condition == .silent, let next = elections.first(where: { $0 >= during.begin }) {
-          during.end = min(during.end, next + Thresholds.staleReport)
-        }
-        guard during.length >= shortestDoubts[period.condition, default: .unbounded] else { return nil }
-        return (timeline.party, period.condition, during)
-      }
-    }
+    var doubts = ledger.timelines.servers.flatMap { Self.doubts(about: $0, elections: elections) }
     var ends: [Party: WallTime] = [:]
     for fault in faults {
       for server in fault.servers {
@@ -102,6 +92,44 @@ struct PhaseSweep {
       }
     }
     return doubts
+  }
+
+  private static func doubts(about timeline: ServerTimeline, elections: [WallTime]) -> [Doubt] {
+    let periods = joiningCampaigns(timeline.periods)
+    return periods.indices.compactMap { place in
+      let condition = periods[place].condition
+      var during = periods[place].during
+      // A silent leader's successor misses it within seconds, if it is still out.
+      if condition == .silent, let next = elections.first(where: { $0 >= during.begin }) {
+        during.end = min(during.end, next + Thresholds.staleReport)
+      }
+      guard during.length >= shortestDoubts[condition, default: .unbounded] else { return nil }
+      let showsAfterTimeout = condition == .silent || condition == .candidate
+      if showsAfterTimeout { during.begin = earliestBeginning(of: periods[place], after: periods[..<place]) }
+      return (timeline.party, condition, during)
+    }
+  }
+
+  /// When the fault behind a silence or a candidacy may have begun: a timeout before its first sign.
+  private static func earliestBeginning(
+    of period: ServerTimeline.Period, after earlier: ArraySlice<ServerTimeline.Period>
+  ) -> WallTime {
+    let complaints = earlier.reversed().prefix { [.unreachable, .cutOff].contains($0.condition) }
+    let firstSign = complaints.last?.during.begin ?? period.during.begin
+    let office = period.condition == .silent ? earlier.last { $0.condition == .leader && !$0.isGuess } : nil
+    let limit = office?.during.end ?? earlier.first?.during.begin ?? firstSign
+    return min(max(firstSign - Thresholds.present, limit), period.during.begin)
+  }
+
+  /// Makes one candidacy of the campaigns of successive terms, and of the times without a leader around them.
+  private static func joiningCampaigns(_ periods: [ServerTimeline.Period]) -> [ServerTimeline.Period] {
+    periods.reduce(into: []) { joined, period in
+      let conditions = Set([joined.last?.condition, period.condition])
+      let isOneSearch = conditions == [.candidate] || conditions == [.candidate, .leaderless]
+      guard isOneSearch else { return joined.append(period) }
+      joined[joined.count - 1].condition = .candidate
+      joined[joined.count - 1].during.end = period.during.end
+    }
   }
 
   /// A fault that is over lasts as long as a standstill of its server, which peers notice only in part.
@@ -137,12 +165,13 @@ struct PhaseSweep {
     return earlier
   }
 
-  /// The latest time at which a fault began or ended, a server restarted or resumed, or the membership changed.
+  /// The latest time at which a fault began or ended, a server returned or resumed, or the membership changed.
   var lastChange: WallTime? {
-    let restarts = doubts.filter { $0.reason == .possiblyDown }.map(\.during.end).filter(endOfLogs.isAfter)
+    let absences = doubts.filter { [.possiblyDown, .silent, .candidate].contains($0.reason) }
+    let returns = absences.map(\.during.end).filter(endOfLogs.isAfter)
     let resumptions = doubts.filter { $0.reason == .paused }.map(\.during.end)
     let changes = group.history.membershipChanges.compactMap(\.lines.latest)
-    return (faults.compactMap { $0.ended ?? $0.began } + restarts + resumptions + changes).max()
+    return (faults.compactMap { $0.ended ?? $0.began } + returns + resumptions + changes).max()
   }
 
   /// The phases of a period.

@@ -97,6 +97,7 @@ struct EventBuilder {
     let owner = owners.owner(server, facts, rule: number)
     takeOver(as: owner)
     if owners.processes.incarnations.isFromEarlierProcess(facts.ownerProcessID, of: owner.server) { return }
+    if mapping.rules[number].beginsProcess { held.release(of: owner.server, to: &events) }
     for variable in unsettledVariables { carried.set(variable, to: nil, of: owner, at: line) }
     carryCaptures(of: owner, line)
     let progress = progress(of: owner, number)

@@ -86,8 +86,9 @@ struct EpisodePanels {
     page.add(notes)
     let count =
       episodes.count > shown.count ? "The last \(shown.count) of \(episodes.count) episodes are drawn." : nil
+    let hasGuess = strip.hasGuess || charts.contains(where: \.hasGuess)
     let footer = [
-      count, charts.contains(where: \.hasGuess) ? "A gray dashed outline marks a guess." : nil,
+      count, hasGuess ? "A gray dashed outline marks a guess." : nil,
       lanes.words.sentences.shortenedNames,
     ]
     return page.drawing(footer: footer.compactMap { $0 }, description: notes.map(\.text))

@@ -3,12 +3,24 @@ import TraceFormat
 
 /// All the time of the logs to scale, with a tick for each fault, beside a timeline that draws only a part of it.
 struct HistoryStrip {
+  private static let tickWidth = 3.0
+
   let lanes: PhaseLanes
   let axis: TimelineAxis
 
   init(_ lanes: PhaseLanes, left: Double) {
     self.lanes = lanes
     axis = TimelineAxis(lanes.whole, left: left, right: Page.right)
+  }
+
+  var hasGuess: Bool { !doubts.isEmpty }
+
+  /// The periods in which a server may have been out, if they are wider than a tick.
+  ///
+  /// The tick of an undated crash stands at its restart, and that of a frozen server only where its peers complain.
+  private var doubts: [Interval] {
+    let bars = lanes.servers.flatMap(\.bars).filter { $0.tone == .absent && $0.isGuess }
+    return bars.map(\.during).filter { axis.x($0.end) - axis.x($0.begin) > Self.tickWidth }
   }
 
   /// - Parameters:
@@ -20,14 +32,20 @@ struct HistoryStrip {
     let y = page.y + 18
     page.canvas.label("All logs", x: Page.left, y: y + 7, .paragraph.coloured(Palette.darkGrey))
     page.canvas.rectangle(x: axis.left, y: y, width: axis.right - axis.left, height: 14, fill: Palette.idle)
+    for doubt in doubts {
+      let left = axis.x(doubt.begin)
+      let width = axis.x(doubt.end) - left
+      page.canvas.rectangle(x: left, y: y, width: width, height: 14, fill: Palette.white)
+      page.canvas.frame(x: left, y: y, width: width, height: 14, stroke: Palette.darkGrey, dashes: "4 3")
+    }
     let outages = lanes.cluster.bars.filter { $0.tone == .outage && $0.during.length >= Thresholds.settling }
     let ticks =
       lanes.faults.map { ($0.during, $0.isPlanned ? Palette.darkGrey : Palette.fault) }
       + outages.map { ($0.during, Palette.outage) }
     var drawn: Set<[String]> = []
     for (during, colour) in ticks {
-      let left = min(axis.x(during.begin), axis.right - 3)
-      let width = max(axis.x(during.end) - left, 3)
+      let left = min(axis.x(during.begin), axis.right - Self.tickWidth)
+      let width = max(axis.x(during.end) - left, Self.tickWidth)
       guard drawn.insert(["\(Int(left))", "\(Int(width))", colour]).inserted else { continue }
       page.canvas.rectangle(x: left, y: y, width: width, height: 14, fill: colour)
     }

@@ -257,11 +257,12 @@ struct PhaseTimeline {
     var numbers: Set<Int> = []
     let notes = chart.pins.map(\.note).filter { numbers.insert($0.number).inserted }
     page.add(notes)
-    if omitsHistory {
+    let strip = omitsHistory ? HistoryStrip(lanes, left: chart.axis.left) : nil
+    if let strip {
       page.addRule()
-      HistoryStrip(lanes, left: chart.axis.left).draw(
-        shown: [chart.axis.window], caption: "shown above", on: &page)
+      strip.draw(shown: [chart.axis.window], caption: "shown above", on: &page)
     }
+    let hasGuess = chart.hasGuess || strip?.hasGuess == true
     let group = lanes.course.group.group
     let sentences = lanes.words.sentences
     let footer = [
@@ -269,7 +270,7 @@ struct PhaseTimeline {
       chart.pins.contains(where: \.note.isWrong)
         ? "A server counts as working until a line shows a fault." : nil,
       chart.axis.isToScale ? nil : "The phases are not to scale.",
-      chart.hasGuess ? "A gray dashed outline marks a guess." : nil,
+      hasGuess ? "A gray dashed outline marks a guess." : nil,
       quietGroups > 0 ? "\(Numerals.count(quietGroups, "other group")) not drawn." : nil,
       lanes.words.sentences.shortenedNames,
     ]

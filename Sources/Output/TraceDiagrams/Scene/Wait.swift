@@ -1,7 +1,7 @@
 /// A jump of the timestamps between two rows of a diagram, whose rows are otherwise not to scale.
 enum Wait {
   /// The shortest wait that is drawn, in nanoseconds.
-  private static let minimum: Int64 = 500_000_000
+  static let minimum: Int64 = 500_000_000
 
   /// "1.5 s later" for two times in nanoseconds; nil if the wait is too short to draw.
   static func words(from start: Int64, to end: Int64, atLeast minimum: Int64 = minimum) -> String? {

@@ -100,7 +100,9 @@ package struct SpaceTimeDiagram {
     for (_, y) in layout.pauses {
       let left = Self.margin - 6
       let width = layout.width - 2 * Self.margin + 12
-      canvas.rectangle(x: left, y: lanesTop + y - 9, width: width, height: 18, fill: Palette.faintGrey)
+      let height = SpaceTimeLayout.pauseHeight
+      canvas.rectangle(
+        x: left, y: lanesTop + y - height / 2, width: width, height: height, fill: Palette.faintGrey)
     }
     for (text, y) in layout.moments { canvas.label(text, x: Self.margin, y: lanesTop + y, .remark) }
   }

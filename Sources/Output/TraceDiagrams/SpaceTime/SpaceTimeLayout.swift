@@ -11,6 +11,7 @@ struct SpaceTimeLayout {
   /// The distance from the middle of a lane to the end of an arrow, and to a text.
   static let arrowInset = 11.0
   static let textInset = 17.0
+  static let pauseHeight = 18.0
   private static let columnWidths = 120.0...312.0
   /// The number of items by which an arrival can move up, so that its arrow does not cross a text.
   private static let lookahead = 8
@@ -58,6 +59,8 @@ struct SpaceTimeLayout {
   private var bandEnds: [Double]
   /// The y coordinate of the latest note.
   private var noteY = -Double.infinity
+  /// For each lane, the y coordinates of the changes of band that are still to come within the latest pause.
+  private var pauseSlots: [Int: ArraySlice<Double>] = [:]
   private var latestArrival: (lane: Int, y: Double)?
   private var date: String?
   /// The y coordinates at which the arrows in flight left, by their numbers.
@@ -88,8 +91,10 @@ struct SpaceTimeLayout {
       case .note(let note): place(note)
       case .departure(let number): depart(number)
       case .arrival(let number): arrive(number)
-      case .band(let lane, let band, let isAtNote): begin(band, of: lane, isAtNote: isAtNote)
-      case .pause(let text): if spacing > 1 || i == scene.items.count - 1 { pause(text) }
+      case .band(let lane, let band, .inPause) where !pauseSlots[lane, default: []].isEmpty:
+        bands[lane].append((band, pauseSlots[lane, default: []].removeFirst()))
+      case .band(let lane, let band, let timing): begin(band, of: lane, isAtNote: timing == .atNote)
+      case .pause(let text, let isFinal): if spacing > 1 || isFinal { pause(text) }
       case .frame(let kind, let text?):
         let top = freeRow() - 10
         frames.append((kind, text, top, top))
@@ -135,6 +140,15 @@ struct SpaceTimeLayout {
   private mutating func pause(_ text: String) {
     let y = freeRow()
     pauses.append((text, y))
+    var counts: [Int: Int] = [:]
+    for item in scene.items[(index + 1)...] {
+      guard case .band(let lane, _, .inPause) = item else { break }
+      counts[lane, default: 0] += 1
+    }
+    let top = y - Self.pauseHeight / 2
+    pauseSlots = counts.mapValues { count in
+      (1...count).map { top + Self.pauseHeight * Double($0) / Double(count + 1) }[...]
+    }
   }
 
   /// Keeps a row free across all lanes, and returns its middle.
@@ -338,10 +352,9 @@ struct SpaceTimeLayout {
 
   private mutating func begin(_ band: SpaceTimeScene.Band, of lane: Int, isAtNote: Bool) {
     let isEnd = band == .silent || band == .omitted || band.condition?.state == .possiblyDown
-    if !isAtNote { cursor = max(cursor, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0) }
-    // A condition that changes after a note must not seem to change at its time.
-    if !isAtNote, scene.hasAtomicSteps || band.condition != nil || bands[lane].last?.band.condition != nil {
-      cursor = max(cursor, noteY + 8)
+    if !isAtNote {
+      // A band that changes after a note must not seem to change at its time.
+      cursor = max(cursor, noteY + 8, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0)
     }
     bands[lane].append((band, cursor))
     if isEnd {

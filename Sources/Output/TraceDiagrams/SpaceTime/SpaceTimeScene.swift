@@ -83,15 +83,23 @@ struct SpaceTimeScene {
   /// What encloses several rows.
   enum Frame { case partition, loop }
 
+  /// When a lane changes its band.
+  enum Timing {
+    case atNote
+    /// After the preceding note, and before the next item.
+    case betweenItems
+    /// At some time within the preceding pause.
+    case inPause
+  }
+
   enum Item {
     case note(Note)
     /// The ends of an arrow, by its index in `arrows`.
     case departure(Int)
     case arrival(Int)
-    /// A lane changes its band; at the preceding note if `isAtNote`, or else somewhere before the next item.
-    case band(lane: Int, Band, isAtNote: Bool)
-    /// The timestamps jump by this much.
-    case pause(String)
+    case band(lane: Int, Band, Timing)
+    /// The timestamps jump by this much; the final jump leads to the end of the logs.
+    case pause(String, isFinal: Bool)
     /// An end of the bar that shows a request's handler to be interrupted.
     case handler(lane: Int, begins: Bool)
     /// The top of a frame with its words, or without words its bottom.

@@ -7,12 +7,6 @@ import TraceFormat
 struct SpaceTimeSceneBuilder {
   private typealias Band = SpaceTimeScene.Band
 
-  /// The event of a row, or one of the changes of condition before it.
-  private struct Moment: Hashable {
-    let row: Int
-    let change: Int?
-  }
-
   /// In a cluster of more servers than this, a server gets a lane only if a drawn event involves it.
   private static let bystanderMaximum = 5
 
@@ -37,7 +31,8 @@ struct SpaceTimeSceneBuilder {
   private var beforeGaps: Set<Int> = []
   /// The band that each lane's own events give, and the condition that replaces it.
   private var ownBands: [Band]
-  private var pauses: [Moment: String] = [:]
+  private var pauses = Pauses()
+  private var isInPause = false
   private var conditions: [Int: ServerCondition] = [:]
   /// The cue of the latest drawn event, and the ordinals at which interrupted handlers end.
   private var latestCue = SequenceScript.Cue.usual
@@ -102,13 +97,13 @@ struct SpaceTimeSceneBuilder {
     }
     // The changes of band before the first drawn event are now part of the lanes.
     scene.items = []
-    if hasTimes || end != nil { pauses = findPauses(in: range) }
+    if hasTimes || end != nil { pauses = Pauses(in: range, of: rows, among: participants, until: end) }
     for row in range {
       let begin = row > range.lowerBound ? .min : rows.begin
       changeConditions(before: row, hasNotes: true) { $0 >= begin }
       guard row < order.count else { break }
       let place = order[row]
-      addPause(before: row, change: nil)
+      reach(Pauses.Moment(row: row))
       let cue = events[place].cue
       if let cue { addFrames(of: cue) }
       for request in cue?.inferred ?? [] { addInferred(request) }
@@ -125,51 +120,16 @@ struct SpaceTimeSceneBuilder {
     }
     if latestCue.loop != nil { scene.items.append(.frame(.loop, nil)) }
     if !latestCue.cut.isEmpty { scene.items.append(.frame(.partition, nil)) }
-    if let text = pauses[Moment(row: .max, change: nil)] {
-      scene.items.append(.pause(text + ", the logs end"))
-    }
+    reach(.endOfLogs)
     scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : showsLines ? "line" : ""
   }
 
-  /// The long waits between notes and drawn events, each at the moment that follows the longest part of the wait.
-  private func findPauses(in range: ClosedRange<Int>) -> [Moment: String] {
-    var pauses: [Moment: String] = [:]
-    var drawnTime: Int64? = nil
-    var latestTime: Int64? = nil
-    var longest: (moment: Moment, length: Int64)?
-    func pass(_ moment: Moment, at time: Int64, isDrawn: Bool) {
-      if let latestTime, time &- latestTime > longest?.length ?? 0 { longest = (moment, time &- latestTime) }
-      latestTime = time
-      guard isDrawn else { return }
-      // Beside a wait of hours, one of seconds is not worth a stripe.
-      if let drawnTime, let longest, time &- drawnTime >= (end.map { $0 &- rows.begin } ?? 0) / 100 {
-        pauses[longest.moment] = Wait.words(from: drawnTime, to: time)
-      }
-      drawnTime = time
-      longest = nil
+  private mutating func reach(_ moment: Pauses.Moment) {
+    if let pause = pauses.beginnings[moment] {
+      scene.items.append(pause)
+      isInPause = true
     }
-    for row in range {
-      for (i, (change, note)) in rows.changes[row].enumerated()
-      where (note != nil || change.time > latestTime ?? .max) && !change.isAtRow
-        && (row > range.lowerBound || change.time >= rows.begin)
-        && participants.lane(of: change.server) != nil
-      {
-        pass(Moment(row: row, change: i), at: change.time, isDrawn: note != nil)
-      }
-      guard row < rows.order.count, let time = events[rows.order[row]].event.time.value else { continue }
-      let hasNote = rows.changes[row].contains { $0.change.isAtRow && $0.note != nil }
-      pass(
-        Moment(row: row, change: nil), at: time.nanoseconds,
-        isDrawn: hasNote || drawn.contains(rows.order[row]))
-    }
-    if let drawnTime, let end {
-      pauses[Moment(row: .max, change: nil)] = Wait.words(from: drawnTime, to: end)
-    }
-    return pauses
-  }
-
-  private mutating func addPause(before row: Int, change: Int?) {
-    if let text = pauses[Moment(row: row, change: change)] { scene.items.append(.pause(text)) }
+    if pauses.ends.contains(moment) { isInPause = false }
   }
 
   private mutating func addFrames(of cue: SequenceScript.Cue) {
@@ -272,7 +232,7 @@ struct SpaceTimeSceneBuilder {
   /// The log at an event that changes it; in a story about logs, also at elections and marked events.
   private mutating func strip(of selected: SelectedEvent, lane: Int) -> LogStrip? {
     let strip = LogStrip(
-      selected.logAfter, commitIndex: selected.after.commitIndex.lowerBound, focus: focus,
+      selected.logAfter, commitIndex: selected.commitIndex, focus: focus,
       sentences: words.labels.sentences)
     guard let strip else { return nil }
     // A trace that shows no appends reveals only the end of a log, which is out of date at later events.
@@ -327,8 +287,7 @@ struct SpaceTimeSceneBuilder {
     before row: Int, hasNotes: Bool, at isDue: (_ time: Int64) -> Bool = { _ in true }
   ) {
     for (i, (change, note)) in rows.changes[row].enumerated() where !change.isAtRow && isDue(change.time) {
-      addPause(before: row, change: i)
-
+      reach(Pauses.Moment(row: row, change: i))
       apply(change, note: hasNotes ? note : nil)
     }
   }
@@ -359,6 +318,7 @@ struct SpaceTimeSceneBuilder {
   private mutating func set(_ band: Band, of lane: Int, isAtNote: Bool) {
     guard bands[lane] != band else { return }
     bands[lane] = band
-    scene.items.append(.band(lane: lane, band, isAtNote: isAtNote))
+    let timing: SpaceTimeScene.Timing = isAtNote ? .atNote : isInPause ? .inPause : .betweenItems
+    scene.items.append(.band(lane: lane, band, timing))
   }
 }

@@ -122,10 +122,28 @@ struct OrderedEvents {
         }
         known.term = known.term ?? now.event.departingMessage?.term.value
       }
+      if !isOutdated, let log = acknowledgedLog(at: own) { known.log = log }
       known.isCutOff = links[place].cutOff.contains(server)
       values[server] = known
     }
     return values
+  }
+
+  /// The log that a follower acknowledges at a place, if only its next line states that log.
+  ///
+  ///     {"event":"messageSent","server":"3","message":{"success":true,"matchIndex":7, …}}
+  ///     {"event":"observed","server":"3","after":{"lastLogIndex":7,"lastLogTerm":4, …}}
+  private func acknowledgedLog(at place: Int) -> ShownLog? {
+    let reply = events[place]
+    guard let body = reply.event.departingMessage?.body, body.isPositive == true,
+      let acknowledged = body.reachedIndex
+    else { return nil }
+    let statesOwnLog = reply.event.observation.lastLogIndex.isKnown
+    guard !statesOwnLog, reply.knownUntil == nil,
+      let next = events[(place + 1)...].first(where: { $0.event.server == reply.event.server })
+    else { return nil }
+    let isResult = next.event.kind == .observed && next.logAfter.end == .known(acknowledged)
+    return isResult ? next.logAfter : nil
   }
 }
 

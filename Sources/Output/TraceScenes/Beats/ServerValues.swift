@@ -84,6 +84,8 @@ package struct ServerValues: Equatable, Sendable {
 
   package var leads: Bool { role == .role(.leader) }
 
+  var isAway: Bool { role == .down || isCutOff }
+
   package func shows(_ value: Value) -> Bool {
     switch value {
     case .term(let wanted): term == wanted

@@ -62,6 +62,8 @@ struct ConditionCursor {
       return isFromOtherCluster ? ServerCondition(.unknown) : ownCondition
     }
     let state = period.state
+    // A line of 20:11:11, without fractions, ends a pause that was measured until 20:11:11.086.
+    if state == .paused, period.from < time { return ownCondition }
     let agrees =
       switch role {
       case .role(.leader): state == .leader

@@ -63,6 +63,9 @@ package struct SelectedEvent: Sendable {
   /// The term that the event is about, or else the server's own as far as it is known.
   package var term: Observed<Term> { event.term(leaving: after) }
 
+  /// The highest index that the server is known to have committed after the event.
+  package var commitIndex: LogIndex? { announced ?? after.commitIndex.lowerBound }
+
   /// Sorts the events of one pool into the order of display.
   var displayKey: Int { displayRank ?? ordinal }
 

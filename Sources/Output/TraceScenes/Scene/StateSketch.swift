@@ -65,9 +65,14 @@ extension StateSketch.Server {
     role = DrawnRole(state)
     term = state.term
     commitIndex = state.commitIndex
+    vote = state.votedFor.map { vote in vote.map { labels.name($0, limit: 12) } }
+    // etcd's "is starting a new election at term 8" names the term that the server is about to leave.
+    if role == .campaigning, let left = term.value, state.campaignTerm != nil {
+      term = .atLeast(left)
+      vote = .unknown
+    }
     // Without a term, the table tells candidates apart no more than the timeline does.
     if hasTermInRole, role == .campaigning || role == .role(.preCandidate) { role = .role(.candidate) }
-    vote = state.votedFor.map { vote in vote.map { labels.name($0, limit: 12) } }
     self.log = log
     isLogOutdated = log.end.isKnown && !state.lastLogIndex.isExact
   }

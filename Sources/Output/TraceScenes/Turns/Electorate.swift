@@ -41,6 +41,16 @@ struct Electorate {
       label: "\(counted.count) of \(all.count + unseenCount) \(noun)", term: term)
   }
 
+  /// The words for so many voters being down that no quorum is left; nil if one may be left.
+  func shortage(in values: [ServerID: ServerValues]) -> String? {
+    let down = all.count { values[$0]?.role == .down }
+    let total = all.count + unseenCount
+    guard configuration.outgoingVoters.isEmpty, total > 1, total - down < Quorum.majority(of: total) else {
+      return nil
+    }
+    return "no quorum: \(down) of \(total) voters \(down == 1 ? "is" : "are") down"
+  }
+
   /// The copies of one of the server's entries; nil unless each voter's log is known to have it or to lack it.
   func copies(of index: LogIndex, in values: [ServerID: ServerValues]) -> Tally? {
     guard let term = values[server]?.log[index].term.value else { return nil }

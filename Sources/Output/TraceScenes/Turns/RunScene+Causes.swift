@@ -12,7 +12,8 @@ extension RunScene {
     case .commits(let indices, _): addCommit(of: indices, first, to: &beat)
     case .stepsDown, .isRepaired: addRepairs(stretch.facts, to: &beat)
     case .suffers(.partition): addDirection(ofCutAround: first.servers, to: &beat)
-    case .startsElection, .changesMembers, .suffers, .restarts, .isReconnected, .starts: break
+    case .suffers: addLossOfQuorum(to: &beat)
+    case .startsElection, .changesMembers, .restarts, .isReconnected, .starts: break
     }
   }
 
@@ -23,6 +24,12 @@ extension RunScene {
   private func addDirection(ofCutAround servers: [ServerID], to beat: inout Beat) {
     guard !beat.network.cutLinks.contains(where: { servers.contains($0.destination) }) else { return }
     beat.detail = "in one direction: messages still reach \(servers.count == 1 ? "it" : "them")"
+  }
+
+  private func addLossOfQuorum(to beat: inout Beat) {
+    let agreeOnVoters = Set(beat.values.values.compactMap(\.members)).count <= 1
+    guard words.chapters.recording.showsOrder, agreeOnVoters else { return }
+    beat.detail = voters(of: beat.server, at: beat).shortage(in: beat.values)
   }
 
   private func addElection(of term: Term, by granting: [ServerID], to beat: inout Beat) {
@@ -83,10 +90,7 @@ extension RunScene {
     let voters = voters(of: leader, at: beat)
     guard let tally = voters.copies(of: indices.upperBound, in: beat.values), tally.isQuorum else { return }
     beat.tallies = [tally]
-    let absent = voters.all.filter { server in
-      let isAway = beat.values[server].map { $0.role == .down || $0.isCutOff } == true
-      return isAway && !tally.supporters.contains(server)
-    }
+    let absent = voters.all.filter { beat.values[$0]?.isAway == true && !tally.supporters.contains($0) }
     guard !absent.isEmpty else { return }
     beat.caption += " without \(words.names(absent))"
     beat.deed? += " without \(words.names(absent))"

@@ -7,7 +7,7 @@ package struct Panel: Sendable {
   package let values: [ServerID: ServerValues]
   /// The rows of the scene since the previous panel.
   package let steps: [Beat]
-  /// Whether the servers are furthest apart in it.
+  /// Whether it shows the cluster at the worst of an episode.
   package let isPeak: Bool
 }
 
@@ -22,11 +22,13 @@ extension Scene {
     var titles: [Int: String] = [rows.count - 1: "at the end"]
     if first > 0 { titles[first - 1] = rows[first].isFault ? "before the fault" : "before" }
     let peaks = including(lossIn: rows, among: peaks(of: distances, in: first..<rows.count - 1), after: first)
-    let highest = peaks.max { spread(of: rows[$0].values) < spread(of: rows[$1].values) }
-    for peak in peaks { titles[peak] = title(ofPeak: rows[peak].values, isHighest: peak == highest) }
+    let limit = spreadLimit(in: rows)
+    let furthest = peaks.first { spread(of: rows[$0].values) == limit }
+    for peak in peaks { titles[peak] = title(ofPeak: rows[peak].values, isFurthest: peak == furthest) }
     for peak in peaks where titles.count < Self.panelMaximum {
-      let limit = titles.keys.filter { $0 > peak }.min() ?? peak
-      if let repair = (peak..<limit).first(where: { distances[$0] == 0 }) { titles[repair] = "repaired" }
+      let next = titles.keys.filter { $0 > peak }.min() ?? peak
+      let repair = (peak..<next).dropFirst().first { distances[$0] == 0 && isRepaired(rows[$0].values) }
+      if let repair { titles[repair] = "repaired" }
     }
     if peaks.isEmpty, first < rows.count - 1 { titles[first] = "then" }
 
@@ -55,7 +57,10 @@ extension Scene {
 
   /// The most entries by which two logs differ.
   private func spread(of values: [ServerID: ServerValues]) -> UInt64 {
-    let all = servers.compactMap { values[$0] }
+    spread(among: servers.compactMap { values[$0] })
+  }
+
+  private func spread(among all: [ServerValues]) -> UInt64 {
     let counts = all.flatMap { own in
       all.compactMap { own.firstChange(since: $0) }.map { first in
         own.log.lastKnownIndex.rawValue - min(first.previous, own.log.lastKnownIndex).rawValue
@@ -64,10 +69,35 @@ extension Scene {
     return counts.max() ?? 0
   }
 
-  private func title(ofPeak values: [ServerID: ServerValues], isHighest: Bool) -> String {
+  /// The greatest spread that the run may have had in a row or between two; nil if it has steps or servers that no row shows.
+  private func spreadLimit(in rows: [Beat]) -> UInt64? {
+    guard hiddenServerCount == 0, !rows.contains(where: { $0.kind == .gap }) else { return nil }
+    var newcomer = ServerValues()
+    newcomer.log = ShownLog(entries: [])
+    let spreads = zip(rows, rows.dropFirst()).map { earlier, later in
+      // A server that was away may have kept its log until just before the later row.
+      let outdated = servers.filter { later.values[$0] != nil }.compactMap { server -> ServerValues? in
+        guard let own = earlier.values[server] else { return newcomer }
+        return own.isAway || later.restarted.contains(server) ? own : nil
+      }
+      return spread(among: servers.compactMap { later.values[$0] } + outdated)
+    }
+    return spreads.max()
+  }
+
+  /// Whether all members are present, and have the term and the log of a leader.
+  private func isRepaired(_ values: [ServerID: ServerValues]) -> Bool {
+    let members = values.values.filter { !$0.isOutsider }
+    guard let leader = members.filter(\.leads).sole else { return false }
+    return members.allSatisfy { own in
+      !own.isAway && own.term.agrees(with: leader.term) && own.firstChange(since: leader) == nil
+    }
+  }
+
+  private func title(ofPeak values: [ServerID: ServerValues], isFurthest: Bool) -> String {
     let all = servers.compactMap { values[$0] }
-    if spread(of: values) > 0 { return isHighest ? "furthest apart" : "apart" }
-    return all.contains { $0.role == .down || $0.isCutOff } ? "during the fault" : "in between"
+    if spread(of: values) > 0 { return isFurthest ? "furthest apart" : "apart" }
+    return all.contains(where: \.isAway) ? "during the fault" : "in between"
   }
 
   /// The last row of greatest distance in each of the two worst stretches between which the servers come closer.
@@ -88,7 +118,7 @@ extension Scene {
     let reference = leader ?? members.max { $0.commit ?? .zero < $1.commit ?? .zero }
     let signs = members.flatMap { own in
       [
-        own.role == .down || own.isCutOff,
+        own.isAway,
         own.role == .role(.candidate) || own.leads && own.term != leader?.term,
         own.log.end.value.map { $0 < committed } ?? false,
         reference?.loss(since: own) != nil,

@@ -188,8 +188,8 @@ package struct StateTables {
       return "voted for " + sentences.name(vote)
     }
     let committed = all.compactMap(\.commit).max() ?? .zero
-    let isAway = values.role == .down || values.isCutOff
-    guard isAway, let end = values.log.end.value, end < committed, let last = values.log[end].term.value,
+    guard values.isAway, let end = values.log.end.value, end < committed,
+      let last = values.log[end].term.value,
       all.contains(where: { $0.commit == committed && $0.log[end].term == .known(last) })
     else { return nil }
     return "\(Numerals.count(Int(clamping: committed.rawValue - end.rawValue), "entry", "entries")) behind"

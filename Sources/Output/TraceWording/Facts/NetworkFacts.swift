@@ -3,7 +3,7 @@ import TraceFormat
 
 extension Isolation: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    "\(words.name(server)) asked for votes \(words.times(attempts))\(words.duration(duration, after: "in")), and no line shows a reply from \(words.names(asked))."
+    "\(words.name(server)) asked for votes \(words.times(attempts)), and no line shows a reply from \(words.names(asked))\(words.duration(duration, after: "within"))."
   }
 }
 

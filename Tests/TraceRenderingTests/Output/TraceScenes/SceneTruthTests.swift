@@ -82,7 +82,7 @@ struct SceneTruthTests {
         let states = [truth.before, truth.after].map { $0[ServerID(UInt32(number))] }
         #expect((drawn.role == .down) == truth.down.contains(number), comment)
         #expect(
-          cuts.contains { isCutOff(number, in: $0, of: recording.ids.count) == drawn.isCutOff }
+          cuts.contains { isCutOff(number, in: $0) == drawn.isCutOff }
             || hasOtherVoters(truth), comment)
         if drawn.role == .down {
           coverage.down += 1
@@ -100,11 +100,8 @@ struct SceneTruthTests {
     truth.after.allServers.contains { truth.after[$0].membership.voters.count != truth.after.serverCount }
   }
 
-  /// The isolated server is cut off, and the others if they are too few without it.
-  private func isCutOff(_ number: Int, in truth: SimulatedRecording.Truth, of count: Int) -> Bool {
-    guard let isolated = truth.isolated, !truth.down.contains(number) else { return false }
-    let others = count - truth.down.union([isolated]).count
-    return number == isolated || !truth.down.contains(isolated) && 2 * others <= count
+  private func isCutOff(_ number: Int, in truth: SimulatedRecording.Truth) -> Bool {
+    number == truth.isolated && !truth.down.contains(number)
   }
 
   private func compare(standingOf drawn: ServerValues, with states: [ServerState], _ comment: Comment) {
