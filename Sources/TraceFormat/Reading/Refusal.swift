@@ -38,7 +38,7 @@ struct Refusal {
     if let problem = ClientHistoryReader.problem(ofRecord: line.span) {
       return (
         "what looks like a client history, but \(problem): \(quoted)",
-        "Documentation/Formats.md lists its keys"
+        "Documentation/Inputs.md lists its keys"
       )
     }
     var keys: [String] = []

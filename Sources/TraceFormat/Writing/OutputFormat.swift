@@ -1,6 +1,6 @@
 /// An output format, named as for `convert --output-format`.
 ///
-/// `Documentation/Formats.md` says what each keeps and loses.
+/// `raft-trace convert --help` says what each keeps and loses.
 public enum OutputFormat: String, CaseIterable, Sendable {
   /// The native NDJSON format; nothing is lost.
   case native

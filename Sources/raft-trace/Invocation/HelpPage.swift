@@ -34,17 +34,22 @@ struct HelpPage {
       rows = command.commonOptions.compactMap { name in options.first { Self.names($0).contains(name) } }
     }
     let width = (rows.map(\.label.count).max() ?? 0) + 2
-    let table = rows.map { row in
+    var tables: [[String]] = []
+    for row in rows {
+      let heading = Self.names(row).compactMap { command?.optionHeadings[$0] }.first
+      if heading != nil || tables.isEmpty {
+        tables.append([heading ?? (command == nil ? "Commands:" : "Common options:")])
+      }
       let sentence = row.text.firstRange(of: ". ").map { row.text[...$0.lowerBound] } ?? row.text[...]
-      return "  " + row.label + String(repeating: " ", count: width - row.label.count) + sentence
+      let padding = String(repeating: " ", count: width - row.label.count)
+      tables[tables.count - 1].append("  " + row.label + padding + sentence)
     }
-    let paragraphs: [[String]] = [
+    let opening: [[String]] = [
       [type.configuration.abstract, "Usage: \(usage)"],
       ["Examples:"] + examples.prefix(2).map(String.init),
-      table.isEmpty ? [] : [command == nil ? "Commands:" : "Common options:"] + table,
-      [(command == nil ? "Each command has its own -h. " : "") + "'\(name) --help' has the rest."],
     ]
-    return paragraphs.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
+    let closing = (command == nil ? "Each command has its own -h. " : "") + "'\(name) --help' has the rest."
+    return (opening + tables + [[closing]]).map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
   }
 
   private var options: [Row] {

@@ -6,7 +6,7 @@ import TraceRendering
 struct AllowanceOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Accept departures from this rule or property. They are still counted, and damage is never accepted. With --fail-on, this also exempts a warning. May be repeated.",
+      "Accept steps that break this rule or property. They are still counted, and damage is never accepted. With --fail-on, this also exempts a warning. May be repeated.",
       valueName: "name"),
     completion: .names(knownNames, inLists: true))
   var allow: [String] = []

@@ -51,7 +51,7 @@ struct InputOptions: ParsableArguments {
 
   @Flag(
     help:
-      "Give a verdict and its exit status for a log whose meaning is guessed. See 'raft-trace explain guess'."
+      "Give a verdict for a log whose meaning is guessed. The exit status follows that verdict. See 'raft-trace explain guess'."
   )
   var trustGuess = false
 

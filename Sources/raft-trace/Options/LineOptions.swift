@@ -11,7 +11,7 @@ struct LineOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "State what a field or a model's variable is, as in 'server=rank' or 'index=pos'. 'ignore=NAME' leaves one out. May be repeated.",
+      "State what a field is, as in 'server=rank'. This also names a model's variable. 'ignore=NAME' leaves one out. May be repeated.",
       valueName: "meaning=name"))
   var field: [String] = []
 

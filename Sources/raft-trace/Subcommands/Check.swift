@@ -10,6 +10,7 @@ struct Check: Subcommand {
     abstract: "Check logs or traces, and report what happened and why.",
     discussion: """
       Examples:
+        raft-trace check --every-step run.log
         raft-trace check n1.log n2.log n3.log
         raft-trace check --since 1h logs/
         raft-trace check --since 07:00 --until 07:05 logs/
@@ -18,16 +19,22 @@ struct Check: Subcommand {
         raft-trace check --each runs/*
         raft-trace check --follow logs/
 
+      To check your own Raft, add the print that 'raft-trace explain printing' shows, and pass --every-step.
+
       A violation is reported with its cause and the lines that prove it. Without one, the report shows the state \
       at the end, the cause of the worst incident and what to do about it. Safety is always checked on the whole input.
 
-      Exit status: 0 no violation, 1 violation (or what --fail-on names), 2 nothing could be checked, \
-      65 malformed input, 66 missing input.
+      Exit status: 0 no violation, 1 violation (or what --fail-on names), 2 inconclusive (too little could be \
+      checked, or a step is only probably wrong), 65 malformed input, 66 missing input.
       """)
 
   static let commonOptions = [
-    "--details", "--why", "--every-step", "--since", "--until", "--json", "--output-format", "--fail-on",
-    "--each", "--follow", "--mapping", "--redact",
+    "--every-step", "--details", "--fail-on", "--each", "--field", "--trust-guess",
+    "--since", "--until", "--why", "--follow", "--output-format", "--redact",
+  ]
+  static let optionHeadings = [
+    "--every-step": "For your own Raft ('raft-trace explain printing' shows what to print):",
+    "--since": "For a cluster's logs, and for sharing a report:",
   ]
   static let outputFormats = Output.allValueStrings
 

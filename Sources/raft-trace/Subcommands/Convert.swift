@@ -15,6 +15,20 @@ struct Convert: Subcommand {
 
       Output formats:
       \(formatList)
+
+      shiviz keeps every event, and computes missing vector clocks by pairing receipts with sends.
+
+      perfetto, for ui.perfetto.dev, shows each server as a process with its roles, messages, term and commit index, and outages and \
+      incidents in the process "cluster". Without timestamps, each event takes one millisecond. It drops log entries, \
+      payloads, configurations and clients.
+
+      itf and tlc-json write one state after each event, with currentTerm, state, votedFor, commitIndex, log and \
+      messages. action_taken names the step, and stepsMayBeMissing marks a trace that is not both complete and ordered. \
+      A variable is written only if it is known for every server in every state, so real logs yield few. With none, or \
+      with several groups, nothing is written and the exit status is 2. An event is smaller than a step of raft.tla, so \
+      a specification may not accept the output as a behavior. Both drop snapshots, configurations, clients, times, \
+      applied entries and the distinction between logged and durable state. Reading the output back can therefore \
+      report a violation that the original does not prove.
       """)
 
   static let commonOptions = [
@@ -34,7 +48,7 @@ struct Convert: Subcommand {
   @Option(
     name: .customLong("output-format"),
     help: ArgumentHelp(
-      "The format to write, such as itf or perfetto. Documentation/Formats.md lists the information that each format drops.",
+      "The format to write, such as itf or perfetto. --help says what each format drops.",
       valueName: "format"))
   var to: OutputFormat = .native
 

@@ -15,7 +15,7 @@ struct Dialect: Subcommand {
 
       A dialect is the set of assumptions that raft-trace makes about an input. The input's format, mapping or header \
       sets it. --dialect PARAMETER=VALUE overrides one parameter for all files. A wrong assumption can cause a false \
-      violation. See Documentation/Divergences.md.
+      violation. See Documentation/Assumptions.md.
 
       \(DialectHelp.text)
       """)

@@ -17,7 +17,7 @@ struct Diff: Subcommand {
 
       The first trace is called A and the second B. A directory is one trace, with one log per server. Servers are \
       compared by their events, not by timestamps. A field that only one trace records is not a difference. See \
-      Documentation/Comparing.md.
+      Documentation/Diagrams.md.
 
       Exit status: 0 if the traces are the same, 1 if they differ, 2 if there is nothing to compare. \
       'raft-trace --help' lists the statuses for errors.

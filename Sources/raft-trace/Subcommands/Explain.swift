@@ -10,13 +10,15 @@ struct Explain: Subcommand {
     discussion: """
       Examples:
         raft-trace explain ElectionSafety
-        raft-trace explain voteIsKept
         raft-trace explain printing
+        raft-trace explain voteIsKept
+        raft-trace explain damage
         raft-trace explain --list
 
-      You can look up properties, requirements of the replay, the model's invariants, mutants and "sometimes" \
-      conditions, the questions and findings of stats, formats, events and dialect parameters. \
-      "printing" shows the print of a server's state to add to your program.
+      You can look up properties, rules, warnings, causes, the reasons for INCONCLUSIVE, the words of the glossary, \
+      the model's invariants, mutants and "sometimes" conditions, the questions and findings of stats, formats, events \
+      and dialect parameters. "printing" shows the print of a server's state to add to your program. "causes", \
+      "warnings" and "inconclusive" print lists.
       """)
 
   static let commonOptions = ["--list"]

@@ -72,7 +72,7 @@ extension Explore {
     } catch {
       throw Console.fail(
         """
-        \(name): the model cannot re-execute this trace: \(error).
+        \(name): the model cannot rerun this trace: \(error).
         --trace takes runs of the model, such as the output of explore, hunt and simulate, and what minimize makes of them. \
         'raft-trace view' steps through any trace.
         """, .malformedInput)

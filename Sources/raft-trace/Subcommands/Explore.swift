@@ -21,6 +21,9 @@ struct Explore: Subcommand {
       FizzBee's Raft tutorial, whose invariants hold with one action at a time but not with two. With --mutation, the \
       default bounds are those that expose the mutation.
 
+      With -o -, the counterexample goes to standard output and the report to standard error. With --serve, the address \
+      may name a run after its #, as in #mutation=vote-twice&steps=timeout.n1,timeout.n2,deliver.n1.n2,deliver-all.
+
       Exit status: 0 if no invariant is violated within the bounds, 1 if one is.
       """)
 

@@ -58,7 +58,7 @@ extension Minimize {
     }
     if rule != nil { return { $0 == requirement.map(ViolationTarget.step) } }
     let violated = targets.isEmpty ? "nothing" : names(targets, report)
-    throw ValidationError("Unknown property or requirement '\(name)'. The trace \(verb(report)) \(violated).")
+    throw ValidationError("Unknown property or rule '\(name)'. The trace \(verb(report)) \(violated).")
   }
 
   private static func nothingViolated(_ report: CheckReport, _ context: ReportContext) -> String {

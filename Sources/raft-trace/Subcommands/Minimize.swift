@@ -15,9 +15,17 @@ struct Minimize: Subcommand {
         raft-trace minimize --spec MC.tla --output-format tlc -o small.out MC.out
         raft-trace minimize --only OneVotePerTerm -o small.ndjson logs/
 
-      With --spec, TLC computes a shorter behavior of that specification. If another trace is detailed enough, minimize re-executes it in the Raft model with fewer steps and writes the new \
-      run. Otherwise it keeps the wrong step, the first damage, and the steps that support them. The whole trace is held in \
+      With --spec, TLC computes a shorter behavior of that specification. If another trace is detailed enough, \
+      minimize reruns it in the Raft model with fewer steps and writes the new run. \
+      Otherwise it keeps the wrong step, the first damage, and the steps that support them. The whole trace is held in \
       memory. Ctrl-C stops the search and writes the smallest trace found so far. See Documentation/Minimizing.md.
+
+      --spec needs Java 11 or later with jdk.compiler, as in default-jre-headless. It finds Java through JAVA_HOME or \
+      PATH, and JAVA_TOOL_OPTIONS passes -Xmx. It finds tla2tools.jar, such as release 1.7.4, through --tla2tools, \
+      TLA2TOOLS, CLASSPATH, the module's folder, or VS Code's TLA+ extension. The configuration is --config, the .cfg \
+      file named after the module, or a CONFIG section in the .tla file. Further modules are found in the module's \
+      folder, through TLA_LIBRARY, -DTLA-Library in JAVA_TOOL_OPTIONS or .vscode/settings.json, or CLASSPATH, or in \
+      CommunityModules*.jar beside the module or the jar.
 
       Exit status: 0 if a result was written, 2 if --approach rerun cannot reproduce the violation, 3 if the trace has \
       no violation or not the requested one.
@@ -35,7 +43,7 @@ struct Minimize: Subcommand {
   @Option(
     name: .customLong("only"),
     help: ArgumentHelp(
-      "The violation to preserve. Name a property, Conformance, or a requirement of the replay. (default: the first wrong step and the first damage)",
+      "The violation to preserve. Name a property, Conformance, or a rule. (default: the first wrong step and the first damage)",
       valueName: "name"), completion: .names(CheckName.all + ReplayRule.all.map(\.name)))
   var property: String?
 
@@ -54,7 +62,7 @@ struct Minimize: Subcommand {
 
   @Option(
     help:
-      "How to minimize. rerun re-executes the trace in the model. evidence keeps a subset of the original lines, and is implied by --output-format logs. automatic uses rerun if possible."
+      "How to minimize. rerun executes a shorter run in the model. evidence keeps a subset of the original lines, and is implied by --output-format logs. automatic uses rerun if possible."
   )
   var approach = Minimizer.Approach.automatic
 
@@ -127,7 +135,7 @@ struct Minimize: Subcommand {
     let isGuess = whole.guess != nil
     if isGuess, approach == .rerun {
       throw Console.fail(
-        "guessed lines cannot be re-executed; use --approach evidence to keep original lines", .undecided)
+        "guessed lines cannot be rerun; use --approach evidence to keep original lines", .undecided)
     }
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
     minimizer.approach = writesLogs || isGuess ? .evidence : approach
@@ -136,14 +144,14 @@ struct Minimize: Subcommand {
     let work = MinimizationBudget(seconds: maxSeconds, candidates: maxCandidates)
     guard let minimization = work.run({ minimizer.run(progress: $0) }) else {
       throw Console.fail(
-        "re-execution in the model cannot reproduce the violation with the same faults as the trace; use --approach evidence to keep original lines",
+        "a rerun in the model cannot reproduce the violation with the same faults as the trace; use --approach evidence to keep original lines",
         .undecided)
     }
     if minimizer.approach == .automatic, work.ending == .finished, minimization.counterexample != nil,
       case .evidence = minimization.method
     {
       Console.say(
-        "raft-trace: no shorter run was found; re-execution needs steps like those of raft.tla, with messages, counted votes and matchIndex"
+        "raft-trace: no shorter run was found; a rerun needs steps like those of raft.tla, with messages, counted votes and matchIndex"
       )
     }
     let seconds = work.elapsed

@@ -17,6 +17,9 @@ struct Render: Subcommand {
 
       The trace is checked first. The storyboard, the Mermaid sequence diagram and the Graphviz state graph draw the story \
       of its report. A cluster or a stuck test gets a timeline. --all, --max-events and the filters show more.
+
+      'render FILES > x.svg' writes to x.svg, in the format of its extension. If standard output is a pipe or a log, the \
+      diagram goes there only with -o - or -o /dev/stdout.
       """)
 
   static let commonOptions = [

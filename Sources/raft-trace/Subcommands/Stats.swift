@@ -14,7 +14,7 @@ struct Stats: Subcommand {
         raft-trace stats --details --since 15m logs/
         raft-trace stats --timeline roles.svg logs/
 
-      Each finding names the lines that show it. Documentation/Statistics.md explains how durations are measured.
+      Each finding names the lines that show it. Documentation/Guides/DiagnoseACluster.md explains how durations are measured.
 
       Exit status: 0 success, 2 no Raft events, 65 malformed input, 66 missing input.
       """)

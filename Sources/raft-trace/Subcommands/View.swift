@@ -15,7 +15,7 @@ struct View: Subcommand {
 
       The viewer is one HTML file that works offline and can be attached to a bug report. It contains up to 100,000 log lines, \
       with tokens and passwords masked; --redact also replaces host names, addresses, keys and values. \
-      It is opened with $BROWSER, or with the desktop's browser if there is a display. See Documentation/Viewer.md.
+      It is opened with $BROWSER, or with the desktop's browser if there is a display. See Documentation/Diagrams.md.
       """)
 
   static let commonOptions = [

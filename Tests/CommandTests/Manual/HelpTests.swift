@@ -31,6 +31,16 @@ struct HelpTests {
     }
   }
 
+  @Test("check -h begins with what the author of a Raft needs")
+  func checkBeginsWithOwnRaft() throws {
+    let help = try Sandbox().run("raft-trace check -h").output
+    #expect(Self.examples(in: help).first == "  raft-trace check --every-step run.log")
+    let group = try #require(help.split(separator: "\n\n").first { $0.contains("\n  -") })
+    #expect(group.hasPrefix("For your own Raft") && group.contains("explain printing"))
+    let options = group.matches(of: /\n  (--[a-z-]+)/).map { String($0.1) }
+    #expect(options == ["--every-step", "--details", "--fail-on", "--each", "--field", "--trust-guess"])
+  }
+
   @Test("-h shows every option that a command calls common")
   func commonOptions() throws {
     let folder = "Sources/raft-trace/Subcommands"

@@ -35,7 +35,7 @@ extension FailingCaseWords {
     let receipts = replies.map(call).uniqued.map { reply in
       "\(reply) from \(sentences.names(replies.filter { call($0) == reply }.map(\.source)))"
     }
-    return "it receives no more than \(receipts.joined(separator: ", and "))\(Self.inferred)"
+    return "it receives only \(receipts.joined(separator: ", and "))\(Self.inferred)"
   }
 
   private func count(_ others: [ServerID]) -> String { Numerals.count(others.count, "other server") }

@@ -98,7 +98,7 @@ struct FailingCaseWords {
     case .logEnd, .truncated, .appended:
       if failing.result.state.lastLogIndex.value == .zero { return "its log is empty" }
       if let terms = terms(of: failing.result.log, failing.result.state) {
-        return "its log has the terms \(terms)"
+        return "its log is [\(terms)]"
       }
     default: break
     }
@@ -172,7 +172,7 @@ struct FailingCaseWords {
     guard let end = state.lastLogIndex.value, end > .zero, end <= Self.listedEntryMaximum,
       log.end == .known(end)
     else { return nil }
-    return log.allEntries?.compactMap(\.term.value).map { "\($0)" }.joined(separator: " ")
+    return log.allEntries?.compactMap(\.term.value).map { "\($0)" }.joined(separator: ", ")
   }
 
   private func log(in given: GivenState) -> String? {
@@ -181,7 +181,7 @@ struct FailingCaseWords {
     if state.lastLogIndex.value == .zero { return "Its log is empty" }
     let snapshot =
       log.snapshotIndex.value.flatMap { $0 > .zero ? ". Its snapshot ends at entry \($0)" : nil } ?? ""
-    if let terms = terms(of: log, state) { return "Its log has the terms \(terms)\(snapshot)" }
+    if let terms = terms(of: log, state) { return "Its log is [\(terms)]\(snapshot)" }
     let runs = given.runs.map { entries($0.indices, term: $0.term) }
     let end = state.lastLogIndex.value
     if runs.isEmpty { return end.map { "Its log ends at entry \($0)\(snapshot)" } }

@@ -64,7 +64,7 @@ extension ExplainText {
   }
 
   private func writeRequirements(to page: inout TextPage) {
-    page.flow([TextSpan("Requirements", .heading), TextSpan("(raft-trace explain NAME describes each one)")])
+    page.flow([TextSpan("Rules", .heading), TextSpan("(raft-trace explain NAME describes each one)")])
     let steps = ReplayRule.stepNames
     let column = 4 + (steps.map(\.count).max() ?? 0)
     for step in steps {

@@ -27,7 +27,9 @@ extension ExplainText {
       page.paragraph("Save the standard error of all servers in one file, and check it", .heading)
       page.code(["YOUR-TEST > run.log 2>&1", ShellCommand(StatePrint.command, files: ["run.log"]).line])
       page.blank()
-      page.flow([TextSpan("Source", .heading), TextSpan("Documentation/Printing.md", .location)])
+      page.flow([
+        TextSpan("Source", .heading), TextSpan("Documentation/Guides/CheckAnImplementation.md", .location),
+      ])
     }
   }
 }

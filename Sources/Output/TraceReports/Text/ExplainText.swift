@@ -13,6 +13,7 @@ public struct ExplainText {
   public func text(_ description: PropertyDescription) -> String {
     page(about: description.kind.name, description.sentence, .reference(description.reference)) { page in
       writeReason(description.why, to: &page)
+      for limit in PropertyLimits.paragraphs(for: description.kind) { writeReason(limit, to: &page) }
       writeNeeds(description.needs, to: &page)
       page.flow([TextSpan("Source", .heading), TextSpan(description.sourceFile, .location)])
       writeRule(namedAfter: description.kind, to: &page)
@@ -34,6 +35,8 @@ public struct ExplainText {
     let reference = explanation.reference.map { TextSpan("(\($0))") }
     return page(about: explanation.name, explanation.sentence, reference) { page in
       for paragraph in explanation.paragraphs { writeReason(paragraph, to: &page) }
+      for item in explanation.items { page.paragraph("• \(item)", indent: 2, hanging: 4) }
+      if !explanation.items.isEmpty { page.blank() }
       page.flow([TextSpan("Source", .heading), TextSpan(explanation.source, .location)])
     }
   }

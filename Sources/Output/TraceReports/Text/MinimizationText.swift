@@ -124,7 +124,7 @@ public struct MinimizationText {
   /// Names the model variant that explains the trace, the others that do too, and the steps that none explains.
   private func method(of rerun: Minimization.RerunDescription) -> String {
     let model = rerun.mutation.map { "Raft with mutation \($0)" } ?? "Raft"
-    var sentences = ["Re-executed with fewer steps in the model of \(model)."]
+    var sentences = ["Rerun with fewer steps in the model of \(model)."]
     if rerun.mutation != nil, !rerun.alternatives.isEmpty {
       let more = rerun.alternatives.count > 2 ? ["\(rerun.alternatives.count - 2) more"] : []
       let others = Numerals.list(Array(rerun.alternatives.prefix(2)) + more, "and")

@@ -18,11 +18,11 @@ extension ReportText {
   private func writeOutcome(of conformance: ConformanceResult, to page: inout TextPage) {
     let events = Numerals.count(conformance.replayedEvents, "event")
     let servers = Numerals.count(report.servers.count, "server")
-    let requirements = Numerals.count(conformance.facts, "requirement")
+    let checks = Numerals.count(conformance.facts, "check")
     page.flow(
       [
         TextSpan("Replayed", .heading), TextSpan("\(events) from \(servers):"), outcome(conformance),
-        TextSpan("\(requirements) tested", isUnbroken: true),
+        TextSpan("\(checks) of rules", isUnbroken: true),
       ], hanging: 4)
   }
 

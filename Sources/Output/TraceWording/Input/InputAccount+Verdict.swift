@@ -1,7 +1,7 @@
 package import RaftTraceChecker
 import TraceFormat
 
-/// What the verdict leaves out: allowed departures, and evidence that could not be used.
+/// What the verdict leaves out: allowed steps, and evidence that could not be used.
 extension InputAccount {
   /// More undecided properties than this are only counted.
   private static let propertyMaximum = 3

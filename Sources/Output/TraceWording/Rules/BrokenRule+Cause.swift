@@ -37,7 +37,7 @@ extension BrokenRule {
       "\(n) campaigned\(inTerm) as a learner, when only \(names(voters)) could vote."
     case (.candidateRaisesTerm, .term(let next)?, .term(let term)?, _):
       term < next
-        ? "\(n) was a candidate in term \(term), but did not enter that term with this campaign."
+        ? "\(n) campaigned in term \(term), but should first have raised its term to \(next)."
         : "\(n) campaigned in term \(term), but its next term was \(next)."
     case (.senderIsCandidate, _, .role(let role)?, _):
       "\(n) was a \(role.word) when it requested votes\(inTerm)."

@@ -33,7 +33,7 @@ extension RunStory {
     case .unknown where habit != nil: break
     case .lostState: cause = words.cause(of: story)
     case .unknown where !report.allowed.isEmpty:
-      remarks = ["An allowed departure may have caused this. Check again without --allow."]
+      remarks = ["An allowed step may have caused this. Check again without --allow."]
     case .unknown where report.isConditional: remarks = ["The lines do not show a cause."]
     case .unknown, .restarts:
       let canRecordMore =

@@ -228,7 +228,7 @@ extension WarningKind {
       (
         "A server logged a storage, configuration or certificate error that affected the cluster.",
         "Such an error does not go away by itself, and may return even if it is no longer logged.",
-        "Follow the advice for the incident. Documentation/Causes.md lists the causes."
+        "Follow the advice for the incident. raft-trace explain causes lists the causes."
       )
     case .timerNotReset:
       (

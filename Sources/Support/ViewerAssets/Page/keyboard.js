@@ -7,6 +7,19 @@ import { button, html } from './dom.js';
 
 const KEY_NAMES = new Map([['ArrowUp', '↑'], ['ArrowDown', '↓'], ['ArrowLeft', '←'], ['ArrowRight', '→'], ['PageUp', 'PgUp'], ['PageDown', 'PgDn']]);
 
+/** The parameters of the address's fragment, each with its meaning. */
+const LINK_PARAMETERS = [
+  ['point=3, point=3.1, point=opening, point=closing', 'A turning point; 3.1 is the first unnumbered row after point 3'],
+  ['step=93, finding=2, group=NAME', 'The current step, finding and group'],
+  ['show=cluster, show=all, show=messages, past=93', 'The cluster at the step, all events, the messages, or a step’s causal past'],
+  ['logs=open, logs=full, line=n2.log:93', 'The logs and their current line'],
+  ['hide-server=n1, hide-kind=messages, hide-level=info, key=KEY', 'Filters'],
+  ['search=PATTERN, case=match, lines=around, lines=all', 'The search'],
+  ['repeats=all, text=original', 'Uncollapsed or original lines'],
+  ['zoom=A..B, zoom=all, around=A..B, range=A..B', 'The visible and the selected period, in microseconds or events'],
+  ['axis=time, axis=events', 'The timeline’s axis'],
+];
+
 /**
  * The shortcuts that move through the rows of a diagram or a list.
  * @param {(distance: number) => void} move
@@ -45,7 +58,9 @@ function isTaken({ target, key }) {
 export function bindKeys(shortcuts, summary) {
   const rows = shortcuts.map(({ text, keys }) => html('tr', {},
     html('td', {}, ...Object.keys(keys).map((key) => html('kbd', {}, KEY_NAMES.get(key) || key))), html('td', {}, text)));
+  const parameters = LINK_PARAMETERS.map(([examples, meaning]) => html('li', {}, `${meaning}: `, html('code', {}, examples)));
   const dialog = html('dialog', { 'aria-label': 'Help' }, html('h2', {}, 'Keys'), html('table', {}, ...rows),
+    html('h2', {}, 'Links'), html('p', {}, 'Join these with & after the # of the address.'), html('ul', {}, ...parameters),
     html('h2', {}, 'About this page'), html('p', { class: 'summary' }, summary),
     html('p', {}, 'The address links to the current step. The page was written by raft-trace and makes no network requests.'));
   dialog.append(button({}, () => dialog.close(), 'Close'));

@@ -121,7 +121,7 @@ struct Ruling {
         kind: kind, status: .violated, facts: max(tested.facts, 1), violationCount: count, missing: [])
     }
     if frame.isGuess, frame.guess == nil { return PropertyResult(guessed: kind) }
-    if allowed.contains(kind) { return PropertyResult(kind, lacking: "damage from the allowed departures") }
+    if allowed.contains(kind) { return PropertyResult(kind, lacking: "damage from the allowed steps") }
     let objected = violations.last { $0.finding.kind == kind && $0.objection?.need != nil }?.objection?.need
     let doubted = tested.status == .held ? doubtedProperties[kind] : nil
     return (objected ?? doubted).map { PropertyResult(kind, lacking: $0) } ?? tested

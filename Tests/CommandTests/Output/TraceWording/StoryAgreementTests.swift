@@ -110,7 +110,7 @@ struct StoryAgreementTests {
   private func expectKept(_ wrong: WrongStep, report: String, _ files: String, _ sandbox: Sandbox) throws {
     let summary = try sandbox.run("raft-trace minimize -o less.ndjson \(files)").output
     let kept = try WrongStep("less.ndjson", sandbox)
-    if summary.hasPrefix("MINIMIZED"), !summary.contains("Re-executed"), wrong.state == nil {
+    if summary.hasPrefix("MINIMIZED"), !summary.contains("Rerun with"), wrong.state == nil {
       return #expect(wrong.allLocations.contains(kept.location))
     }
     func headline(_ text: String) -> String {

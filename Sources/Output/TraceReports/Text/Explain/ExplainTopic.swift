@@ -15,6 +15,7 @@ package enum ExplainTopic: Hashable, Sendable {
     + [
       ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
       WarningExplanations.all, HistoryExplanations.all, OutcomeExplanations.all,
+      InconclusiveExplanations.all, TermExplanations.all,
     ].joined().map(other)
 
   /// The name as commands print it.

@@ -1,4 +1,4 @@
-/// What `raft-trace explain` prints for a name that is neither a property nor a requirement of the replay.
+/// What `raft-trace explain` prints for a name that is neither a property nor a rule of the replay.
 package struct Explanation: Hashable, Sendable {
   package var name: String
   /// One sentence without a full stop, to follow the name and a dash.
@@ -7,6 +7,8 @@ package struct Explanation: Hashable, Sendable {
   package var reference: String?
   /// What kind of name it is, where it is printed, and further details.
   package var paragraphs: [String]
+  /// A list that follows the paragraphs.
+  package var items: [String] = []
   /// The file that defines or documents it, from the package's root.
   package var source: String
 }

@@ -37,7 +37,7 @@ enum HistoryExplanations {
   ]
 
   static var all: [Explanation] {
-    let source = "Documentation/Statistics.md"
+    let source = ManualPage.diagnosis
     var result: [Explanation] = []
     result.add(
       endsOfLeaderships.map { ($0.rawValue, $1) }, "Why a leadership ended, in the history of a group.",

@@ -32,7 +32,7 @@ enum ModelExplanations {
   private static func meaning(of layer: InvariantLayer) -> String {
     switch layer {
     case .accounting:
-      "Raft's safety argument relies on it. A violation shows a faulty step, often before any data is lost."
+      "Raft's safety argument relies on it. A violation shows a wrong step, often before any data is lost."
     case .harm: "It is a safety property. A violation means that servers disagree or data is lost."
     case .progress:
       "It requires a server to act. A violation loses no data, but the cluster may stop making progress."
@@ -93,7 +93,7 @@ enum ModelExplanations {
       }
     return Explanation(
       name: feature.rawValue, sentence: sentence, reference: reference,
-      paragraphs: ["An optional feature of the Raft model."], source: "Documentation/Model.md")
+      paragraphs: ["An optional feature of the Raft model."], source: ManualPage.model)
   }
 
   private static func explanation(of action: TutorialAction) -> Explanation {
@@ -106,6 +106,6 @@ enum ModelExplanations {
     return Explanation(
       name: action.name, sentence: sentence,
       paragraphs: ["An action of the specification in FizzBee's Raft tutorial."],
-      source: "Documentation/Tutorial.md")
+      source: ManualPage.model)
   }
 }

@@ -5,12 +5,12 @@ enum OutcomeExplanations {
     result.add(
       states,
       "The state of a cluster when its logs end. It is separate from the verdict, which is about safety.",
-      source: "Documentation/Guides/DiagnoseACluster.md")
+      source: ManualPage.diagnosis)
     result.add(
-      outcomes, "The first word of a report or of one of its lines.", source: "Documentation/Commands.md")
+      outcomes, "The first word of a report or of one of its lines.", source: ManualPage.commands)
     result.add(
       levels, "A value of --fail-on. A violation makes check exit with status 1 under every value.",
-      source: "Documentation/Commands.md")
+      source: ManualPage.commands)
     return result
   }
 

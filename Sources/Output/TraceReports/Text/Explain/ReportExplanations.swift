@@ -1,6 +1,6 @@
 import RaftTraceChecker
 
-/// The names in the reports of `check` and `minimize`, other than properties and requirements.
+/// The names in the reports of `check` and `minimize`, other than properties and rules.
 enum ReportExplanations {
   static var all: [Explanation] {
     var result: [Explanation] = []
@@ -8,8 +8,8 @@ enum ReportExplanations {
     result.add(
       ClashKind.allCases.map { ($0.rawValue, sentence($0)) },
       "A kind of violation. minimize keeps the kind, and names it in its JSON output.",
-      source: "Documentation/Properties.md")
-    result.add(outcomes, "A term in the reports of check.", source: "Documentation/Properties.md")
+      source: ManualPage.verdicts)
+    result.add(outcomes, "A term in the reports of check.", source: ManualPage.verdicts)
     return result + [guess, deviation]
   }
 
@@ -17,9 +17,9 @@ enum ReportExplanations {
     name: "deviation", sentence: "a step that differs from the Raft paper but cannot break safety",
     paragraphs: [
       "A deviation is a warning and never changes the verdict. With --fail-on warning it makes check exit with status 1. The report names the --dialect parameter that accepts it, if there is one.",
-      "These requirements have deviations: "
+      "These rules have deviations: "
         + ReplayRule.all.filter { $0.harmlessness != nil }.map(\.name).joined(separator: ", ") + ".",
-    ], source: "Documentation/Properties.md")
+    ], source: ManualPage.verdicts)
 
   private static let guess = Explanation(
     name: "guess", sentence: "a reading of a log that no mapping describes, from its wording alone",
@@ -28,12 +28,11 @@ enum ReportExplanations {
       "If those lines were read correctly, add --trust-guess. The verdict and the exit status are then those of any other log. A log in which no leader with its term was read never conforms.",
       "If you can change the program, print each server's state instead, which needs no guess. raft-trace explain printing shows how.",
       "To state what a line or a field means, pass --line or --field, as the report suggests. To correct the whole reading, run raft-trace formats --draft LOG > my.yaml, edit the rules, and run raft-trace check --mapping my.yaml LOG.",
-    ], source: "Documentation/Guessing.md")
+    ], source: "Documentation/FreeText.md")
 
   private static let outcomes: [(name: String, sentence: String)] = [
     (Verdict.conforms.rawValue, "at least one check could be made, and no check found a violation"),
     (Verdict.violates.rawValue, "every run that is consistent with the trace violates Raft"),
-    (Verdict.inconclusive.rawValue, "the trace supports no verdict, and the report says why"),
     (PropertyStatus.held.rawValue, "the property was checked at least once and was not violated"),
     (PropertyStatus.violated.rawValue, "the trace proves a violation of the property"),
     (
@@ -50,7 +49,7 @@ enum ReportExplanations {
     guard let first = rules.first,
       let summary = first.stepSentence ?? ReplayStep(rawValue: name).map({ sentence($0) })
     else { return nil }
-    var paragraphs = ["A step of Raft. In a complete trace, check tests these requirements of it:"]
+    var paragraphs = ["A step of Raft. In a complete trace, check tests these rules for it:"]
     paragraphs += rules.map { "\($0.name): \($0.sentence)." }
     paragraphs.append("The model's version of the step, which check does not run, is in \(first.stepFile).")
     return Explanation(

@@ -1,20 +1,23 @@
 import RaftTraceChecker
+import TraceFormat
 
 /// The names that `stats` prints: questions, kinds of findings, and reasons.
 enum StatisticsExplanations {
   static var all: [Explanation] {
     var result: [Explanation] = []
-    result.add(
-      StatisticsQuestion.allCases.map { ($0.rawValue, sentence($0)) },
-      "A question that stats answers. stats --details prints the answer with its evidence.",
-      source: "Documentation/Statistics.md")
+    result += StatisticsQuestion.allCases.map { question in
+      let kind = "A question that stats answers. stats --details prints the answer with its evidence."
+      return Explanation(
+        name: question.rawValue, sentence: sentence(question),
+        paragraphs: [kind] + limit(question).map { "Limit: \($0)" }.asList, source: ManualPage.diagnosis)
+    }
     result.add(
       FlatFindingKind.allCases.map { ($0.rawValue, sentence($0)) },
       "A kind of finding in the JSON output of stats. It is an observation, not a violation.",
-      source: "Documentation/Statistics.md")
+      source: ManualPage.diagnosis)
     result.add(
       FindingReason.allCases.map { ($0.rawValue, sentence($0)) }, "A reason that stats gives for a finding.",
-      source: "Documentation/Statistics.md")
+      source: ManualPage.diagnosis)
     return result
   }
 
@@ -43,6 +46,35 @@ enum StatisticsExplanations {
     case .churn: "how often the leader changed, by cause and by day"
     case .panics: "which processes panicked, and with what message"
     case .missingEvidence: "which logs, lines or timestamps are missing from the input"
+    }
+  }
+
+  private static func limit(_ question: StatisticsQuestion) -> String? {
+    switch question {
+    case .elections:
+      "Terms from before a server joined are omitted. Skipped terms count only between two elections that a server saw without restarting."
+    case .campaigns:
+      "The voters' lines outrank the candidate's. Several pre-vote rounds of one term cite the same lines."
+    case .electable: "A Raft log that may have grown since it was last shown counts as unknown."
+    case .reachability: "A message counts as lost only if its receiver logs messages."
+    case .stalls: "A restarted peer counts as lost, and an idle leader as silent."
+    case .disk: "Each program has its own threshold for a slow disk, and many never warn."
+    case .clock: "Proving an offset needs messages in both directions."
+    case .restarts:
+      "The recovered state is compared with logged values, which may never have reached the disk."
+    case .timers:
+      "Timestamps need fractions of seconds. The shortest observed election timeout is assumed to be the configured one."
+    case .churn: "Days are counted by the new leader's clock."
+    case .commitLatency: "A quantile may be up to 12.5% too high."
+    case .replicationLag: "A follower's lag is known only when it acknowledges entries."
+    case .quorumMargin: "The count is a lower bound, because a server may take part without logging it."
+    case .lostEntries: "Only check decides whether a lost entry was committed or acknowledged."
+    case .membership: "Configurations that a server replays at startup are omitted."
+    case .noLeader:
+      "An outage ends at the new leader's first commit, or at its election if no commit is logged. Its beginning is rarely logged, so its length is a range. The time in which only a partitioned server knows no leader is reported separately."
+    case .depositions:
+      "A transfer is recognized by its TimeoutNow message. Without that, the leader seems to have stepped down or fallen silent. A stall counts from 0.5 s on. In JSON, history has the reasons; the older key leaders has its own names for them, such as died for killed."
+    case .disturbance, .applyLag, .requests, .panics, .missingEvidence: nil
     }
   }
 

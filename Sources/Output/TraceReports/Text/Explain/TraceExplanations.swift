@@ -15,8 +15,8 @@ enum TraceExplanations {
         name: $0.name, sentence: $0.title,
         paragraphs: [
           "An input format. It is detected automatically, or selected with --input-format \($0.name)."
-        ],
-        source: "Documentation/Formats.md")
+        ] + formatLimits[$0.name, default: []],
+        source: ManualPage.inputs)
     }
     result.add(
       EventName.allCases.map { ($0.rawValue, sentence($0)) }, "An event of a trace.",
@@ -31,12 +31,43 @@ enum TraceExplanations {
     result.add(
       Divergence.allCases.map { ($0.rawValue, sentence($0)) },
       "A known difference between an implementation and the Raft paper. If a source declares it, or --dialect sets it, the replay accepts such steps.",
-      source: "Documentation/Divergences.md")
+      source: ManualPage.assumptions)
     result.add(
       parameters,
       "An assumption about the input. The format or the header sets it, and --dialect overrides it.",
-      source: "Documentation/Divergences.md")
-    return result
+      source: ManualPage.assumptions)
+    return result + [troubles]
+  }
+
+  private static let sourceOnly =
+    "Its fixed phrases were searched for in the source of one version, but it was not tested on real logs. It shows starts and elections, but hardly any entries or commits."
+
+  private static let formatLimits = [
+    "openraft": [
+      "Each message was checked in the source of 0.9.25 and 0.10.0-alpha.34, but not on real logs. Its default build allows several leaders per term, so ElectionSafety and OneVotePerTerm are checked only if the log IDs show another build."
+    ],
+    "dgraph": [sourceOnly, "Its lines name no group, so two leaders in one term cannot be proven."],
+    "dragonboat": [sourceOnly],
+    "kudu": [sourceOnly, "YugabyteDB's source was not searched."],
+    "logcabin": [sourceOnly],
+    "redpanda": [sourceOnly],
+    "zeebe": ["It was tested only on synthetic lines."],
+    "rabbitmq": [
+      "A queue that is declared again restarts at term 1, so two leaders in one term cannot be proven."
+    ],
+    "etcd-wal-dump": ["Each line has the keys rec, node, term, vote, commit, index and sha1."],
+  ]
+
+  private static var troubles: Explanation {
+    Explanation(
+      name: "trouble", sentence: "the name of a problem that a server reports in a troubleReported event",
+      paragraphs: [
+        "It appears in warnings and statistics, but never proves a violation. The event's peer is the other server involved, its duration is in nanoseconds, and its detail is the message. Three names affect the checks.",
+        "After memberRemoved, it is no violation if the removed server (peer, or else the reporter) returns with an empty disk. This does not apply with index, which marks a mere request for removal.",
+        "After groupDeleted, a new group may reuse the deleted group's name.",
+        "After secondVote (a server says that it voted twice), the report warns, and does not list OneVotePerTerm as satisfied. The verdict can still be CONFORMS.",
+      ], items: TroubleReport.Trouble.allCases.map { "\($0.word): \(sentence($0))" },
+      source: "Documentation/TraceFormat.md")
   }
 
   private static let parameters: [(name: String, sentence: String)] = [

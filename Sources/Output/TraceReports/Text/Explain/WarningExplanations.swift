@@ -2,14 +2,28 @@ import RaftTraceChecker
 
 /// The pages of `raft-trace explain` about warnings, the causes of incidents and the rules of the diagnosis.
 enum WarningExplanations {
-  static var all: [Explanation] { warnings + causes + rules }
+  static var all: [Explanation] { warnings + causes + rules + lists }
+
+  private static var lists: [Explanation] {
+    [
+      list("causes", of: causes, "the errors that check connects to what Raft did"),
+      list("warnings", of: warnings, "the problems that are not proven violations, most serious first"),
+    ]
+  }
+
+  private static func list(_ name: String, of items: [Explanation], _ sentence: String) -> Explanation {
+    let lines = items.map { "\($0.name): \($0.sentence)" }
+    return Explanation(
+      name: name, sentence: sentence, paragraphs: ["raft-trace explain NAME describes each one."],
+      items: lines, source: ManualPage.diagnosis)
+  }
 
   private static var rules: [Explanation] {
     Rule.all.map { rule in
       Explanation(
         name: rule.name, sentence: rule.summary,
-        paragraphs: [rule.meaning, "This is a rule of the diagnosis, which check --why names."],
-        source: "Documentation/Claims.md")
+        paragraphs: [rule.meaning, "This is an inference of the diagnosis, which check --why names."],
+        source: ManualPage.diagnosis)
     }
   }
 
@@ -20,7 +34,7 @@ enum WarningExplanations {
         paragraphs: [
           cause.meaning, "What to do: \(cause.generalAdvice)",
           "This is a cause of incidents, which check and stats report, with the system's own commands where they are known.",
-        ], source: "Documentation/Causes.md")
+        ], source: ManualPage.diagnosis)
     }
   }
 
@@ -34,7 +48,7 @@ enum WarningExplanations {
       return Explanation(
         name: kind.name, sentence: kind.summary,
         paragraphs: [kind.meaning] + (advice ?? [kind.causes, remedy]) + [status],
-        source: "Documentation/Warnings.md")
+        source: ManualPage.diagnosis)
     }
   }
 }

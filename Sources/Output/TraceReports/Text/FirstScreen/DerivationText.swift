@@ -101,11 +101,11 @@ struct DerivationText {
     if diagnosis.story != nil { return "The lines above are the proof of the violation." }
     if isEmpty { return "The headline rests on no further steps." }
     guard options.isDetailed else {
-      return "Add --details for every step. `raft-trace explain NAME` describes a rule."
+      return "Add --details for every step. `raft-trace explain NAME` describes an inference."
     }
     let omitted = groups.reduce(0) { $0 + ($1.ledger?.omittedCount ?? 0) }
     return (omitted > 0 ? "No derivation is kept for \(Numerals.count(omitted, "older event")). " : "")
-      + "`raft-trace explain NAME` describes a rule."
+      + "`raft-trace explain NAME` describes an inference."
   }
 
   private func write(_ steps: [Derivation.Step], margin: String, to page: inout TextPage) {

@@ -48,7 +48,7 @@ struct MinimizationTextTests {
           2  n2 handles RequestVoteRequest for term 1 from n1
           3  n2 crashes and restarts ← copied from the trace
 
-        Method: Re-executed with fewer steps in the model of Raft with mutation
+        Method: Rerun with fewer steps in the model of Raft with mutation
           forget-vote-on-restart. 1 step breaks the model's rules and was copied from
           the trace.
         Next: raft-trace check 'a b/small.ndjson'

@@ -49,7 +49,7 @@ struct ReportReplayTests {
             0 not observable
           Violated: ElectionSafety (2 checks)
         Replayed 26 events from 3 servers: no step of Raft explains 1 line;
-            120 requirements tested
+            120 checks of rules
 
         Next: raft-trace minimize -o small.ndjson all.ndjson
               raft-trace render -o trace.svg all.ndjson
@@ -133,7 +133,7 @@ struct ReportReplayTests {
             0 not observable
           Held: ElectionSafety (41 checks)
         Replayed 4,888 events from 3 servers: every step follows Raft's rules;
-            12,345 requirements tested
+            12,345 checks of rules
 
         Next: raft-trace render -o trace.svg
 
@@ -151,7 +151,7 @@ struct ReportReplayTests {
       fixture.wholeText == """
         INCONCLUSIVE – too little information to replay the trace
 
-        Replayed 31 events from 3 servers: inconclusive; 0 requirements tested
+        Replayed 31 events from 3 servers: inconclusive; 0 checks of rules
           Not checked: 30 events come from sources that are not known to be complete
           Not checked: a log has more than 64 term changes, so the oldest were not kept
 
@@ -181,7 +181,7 @@ struct ReportReplayTests {
     fixture.conformance?.facts = 1
     #expect(
       fixture.wholeText.contains(
-        "\nReplayed 31 events from 3 servers: no single line breaks a rule;\n    1 requirement tested\n\n"))
+        "\nReplayed 31 events from 3 servers: no single line breaks a rule;\n    1 check of rules\n\n"))
   }
 
   @Test("a property's violations appear together, and one that leads back to the line is not called later")
