@@ -137,7 +137,7 @@ let package = Package(
     .systemLibrary(name: "CZstd", path: "Sources/Support/CZstd", providers: [.apt(["libzstd-dev"])]),
     .target(
       name: "BuiltInMappings", path: "Sources/Support/BuiltInMappings",
-      exclude: ["Advice", "Mappings", "causes.yaml", "programs.yaml"]),
+      exclude: ["Advice", "Mappings", "README.md", "causes.yaml", "programs.yaml"]),
     .target(name: "TLCBridge", path: "Sources/Support/TLCBridge", exclude: ["Java"]),
     .target(name: "ViewerAssets", path: "Sources/Support/ViewerAssets", exclude: ["Page"]),
     .target(name: "WhiteboardAssets", path: "Sources/Support/WhiteboardAssets", exclude: ["Page"]),

@@ -1,3 +1,16 @@
+# Checks traces or logs on a Linux runner with Python 3.9 or later. The step fails unless the check exits with status 0.
+# It has not yet run on GitHub. The upload runs on Node 24, so a self-hosted runner needs version 2.327.1 or later.
+# Replace OWNER and COMMIT with the owner and the version of your copy of this repository:
+#
+#   - run: go test ./...
+#   - uses: OWNER/raft-trace@COMMIT
+#     if: ${{ !cancelled() }}
+#     with:
+#       path: traces/*.ndjson
+#       options: --each --fail-on step
+#       wheel: tools/raft_trace-*.whl
+#
+# The summary and the viewers quote your logs, so consider --redact in a public repository.
 name: raft-trace
 description: Check traces or server logs of Raft, write the report to the job's summary, and keep the viewer as an artifact.
 branding:
@@ -6,7 +19,7 @@ branding:
 
 inputs:
   path:
-    description: Folders, files or bundles, one on each line. Patterns such as runs/* are expanded.
+    description: Folders, files or bundles, one on each line. Patterns such as runs/* are expanded. They form one trace, unless the options have --each.
     required: true
   options:
     description: Options of 'raft-trace check', such as --each, --fail-on step or --redact.
@@ -15,10 +28,10 @@ inputs:
     description: A wheel of raft-trace to install, as a file, a pattern, a folder of wheels or a URL.
     default: ''
   program:
-    description: An installed raft-trace. Without this and 'wheel', the action uses the one on the PATH or builds its own source.
+    description: An installed raft-trace. Without this and 'wheel', the action uses the one on the PATH or builds its own source, which needs Swift.
     default: ''
   artifact:
-    description: The name of the artifact, which must be unique in the workflow's run. If it is empty, nothing is uploaded.
+    description: The name of the artifact, which must be unique in the workflow's run, also among the jobs of a matrix. If it is empty, nothing is uploaded.
     default: raft-trace
 
 outputs:

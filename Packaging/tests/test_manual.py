@@ -6,7 +6,8 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("Documentation/**/*.md"), *ROOT.glob("integrations/*/README.md")]
+PATTERNS = ["*.md", "Documentation/**/*.md", "integrations/*/README.md", "Packaging/README.md", "samples/README.md"]
+PAGES = [page for pattern in PATTERNS for page in ROOT.glob(pattern)]
 
 
 def prose(page):

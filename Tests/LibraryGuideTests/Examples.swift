@@ -1,3 +1,4 @@
+import RaftModel
 import RaftTraceChecker
 import Testing
 import TraceFormat
@@ -125,4 +126,23 @@ func minimize(_ bytes: [UInt8]) throws -> [UInt8]? {
   var writer = NativeTraceWriter(symbols: symbols, dialect: small.dialects[0])
   small.write(to: &writer)
   return writer.takeBytes()
+}
+
+func problems(in logs: [String]) throws -> [String] {
+  let result = try TraceChecker.check(paths: logs)
+  return result.readErrors.map { "\($0)" } + result.violations.map { "\($0.name) \($0.locations)" }
+}
+
+struct CommitsTooMuch: RaftRules {
+  var options = ModelOptions()
+
+  func followCommitIndex(_ i: ServerID, of request: Packet, in state: inout ClusterState) {
+    state[i].commitIndex = max(state[i].commitIndex, request.leaderCommit)
+  }
+}
+
+/// Returns the name of the first invariant that the mutant violates.
+func huntMutant() -> String? {
+  let model = RaftModel(rules: CommitsTooMuch(), serverCount: 4, memberCount: 3)
+  return Hunt(model).run().find?.invariant.name
 }

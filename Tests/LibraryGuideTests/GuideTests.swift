@@ -28,6 +28,16 @@ struct GuideTests {
     #expect(try !isSafe(["\(PackageFile.root)/samples/vote-forgotten/trace.ndjson"]))
   }
 
+  @Test func violationsAreListedWithTheirLines() throws {
+    let folder = "\(PackageFile.root)/samples/etcd-two-leaders"
+    let listed = try problems(in: (1...3).map { "\(folder)/n\($0).log" })
+    #expect(listed.first == "ElectionSafety \(["\(folder)/n2.log:148", "\(folder)/n3.log:73"])")
+  }
+
+  @Test func theMutantIsCaught() {
+    #expect(huntMutant() != nil)
+  }
+
   @Test func theReportIsShown() throws {
     let report = ReportText(try check(faultyRun())).text
     #expect(try blocks(of: "CheckYourTest.md", in: "text") == [report], "\(report)")

@@ -118,7 +118,8 @@ def test_raft_keeps_its_invariant_and_its_wrong_step(raft, trace):
 
 def test_another_system_gets_a_native_trace(tmp_path):
     shutil.copytree(ROOT / "Documentation/Guides/TwoPhase", tmp_path, dirs_exist_ok=True)
-    report = json.loads(run(tmp_path, "minimize", "--spec", "TwoPhase.tla", "--json", "-o", "small.ndjson", "MC.out").stdout)
+    command = "raft-trace minimize --spec TwoPhase.tla -o small.ndjson MC.out"  # as in Documentation/Minimizing.md
+    report = json.loads(run(tmp_path, *command.split()[1:], "--json").stdout)
     # Each participant works, votes and is counted; then one gives up, and another commits after the decision.
     assert (report["before"]["steps"], report["after"]["steps"]) == (18, 12)
     assert (report["confirmedByTLC"], report["oneMinimal"], report["violation"]["property"]) == (True, True, "Agreement")

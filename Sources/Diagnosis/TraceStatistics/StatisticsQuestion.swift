@@ -1,6 +1,6 @@
 /// The questions that the statistics answer about a group, the most useful first.
 ///
-/// A question's raw value is its name in reports, in the JSON document and in `Documentation/Statistics.md`; the type that
+/// A question's raw value is its name in reports, in the JSON document and in `raft-trace explain`; the type that
 /// answers it has the same name, except for the three questions of `HistoryAnswers`.
 public enum StatisticsQuestion: String, CaseIterable, Sendable {
   case noLeader = "NoLeader"

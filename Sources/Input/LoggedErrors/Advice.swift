@@ -2,7 +2,7 @@ package import MappingSyntax
 
 /// What to do about one cause: a harmless step that confirms it, and the steps that repair it.
 ///
-/// The texts have the placeholders of a `Cause`. Documentation/Causes.md describes the keys.
+/// The texts have the placeholders of a `Cause`. Documentation/Mappings.md describes the keys.
 package struct Advice: Sendable {
   /// What must hold for a step to be advised.
   package enum Condition: String, CaseIterable, Sendable {

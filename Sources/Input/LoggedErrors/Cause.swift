@@ -2,7 +2,7 @@ import MappingSyntax
 
 /// One row of the table of causes: the words by which an error is recognized, what it means, and what to do about it.
 ///
-/// Documentation/Causes.md describes the keys of a row.
+/// Documentation/Mappings.md describes the keys of a row.
 package final class Cause: Sendable {
   /// What an error does to a cluster.
   package enum Effect: String, CaseIterable, Sendable {

@@ -1,4 +1,4 @@
-# The causes that errors are classified by, for all formats. Documentation/Causes.md describes the keys.
+# The causes that errors are classified by, for all formats. Documentation/Mappings.md and the README.md here describe the keys.
 #
 # A line's innermost reason classifies it. Of several causes of one incident, the earliest row leads, so the most specific
 # causes come first, then failures of the network, then slowness, and last the symptoms.

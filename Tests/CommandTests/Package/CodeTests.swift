@@ -36,14 +36,14 @@ struct CodeTests {
     }
     #expect(text.contains(rule.map { ".\($0.name)" } ?? "struct \(kind.name)Property: FactProperty"))
     #expect(text.contains("\n/// Raft "), "names the section of the paper")
-    #expect(try PackageFile.text("Documentation/Properties.md").contains("\n| `\(kind.name)`"))
+    #expect(try PackageFile.text("Documentation/Verdicts.md").contains("\n| `\(kind.name)`"))
   }
 
   @Test(
-    "The manual lists each warning, and explain describes it",
+    "explain lists each warning, and describes it",
     arguments: TestScale.sample(WarningKind.all, quick: 2))
   func warningPage(_ kind: WarningKind) throws {
-    #expect(try PackageFile.text("Documentation/Warnings.md").contains("`\(kind.name)`"))
+    #expect(try Sandbox().run("raft-trace explain warnings").output.contains("• \(kind.name): "))
     let outcome = try Sandbox().run("raft-trace explain \(kind.name)")
     let page = outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(page.contains("\(kind.name) – \(kind.summary)"), "\(outcome)")

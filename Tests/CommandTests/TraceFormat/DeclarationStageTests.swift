@@ -33,7 +33,7 @@ struct DeclarationStageTests {
   }
 
   @Test func theSuggestedCommandProvesTheStep() throws {
-    let copy = "cp Documentation/WrongSteps/commit.jsonl ."
+    let copy = "cp Documentation/Verdicts/commit.jsonl ."
     let suggested = commands(in: try run("\(copy); raft-trace check --allow LogMatching commit.jsonl").output)
     #expect(suggested == ["raft-trace check --allow LogMatching --every-step commit.jsonl"])
     let outcome = try run("\(copy); \(try #require(suggested.first))")

@@ -49,7 +49,7 @@ struct KillMatrixTests {
 
   /// The manual's table is made from the runs of the matrix, which are too slow to find twice.
   private func expectRecordingTable(of rows: [KillMatrix.Row]) throws {
-    let path = "Documentation/Properties.md"
+    let path = "Documentation/Guides/CheckAnImplementation.md"
     let marker = "<!-- recordings -->\n"
     let parts = try PackageFile.text(path).components(separatedBy: marker)
     try #require(parts.count == 3)

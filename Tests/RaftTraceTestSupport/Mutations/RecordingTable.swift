@@ -1,6 +1,6 @@
 import RaftModel
 
-/// Which recording finds which bug, and names its step: the table of Documentation/Properties.md.
+/// Which recording finds which bug, and names its step: the table of Documentation/Guides/CheckAnImplementation.md.
 ///
 /// It covers the mutants that do damage without a change of membership. Each is recorded in its damaging run, and in the run
 /// whose messages show it.

@@ -1,7 +1,7 @@
 /// What the owner stage decided about the lifetimes of an input's clusters.
 ///
 /// A lifetime is the period in which a cluster's terms and indices continue. Each lifetime is a group of its own, so the input of
-/// an ordinary cluster leaves all lists empty. Documentation/Lifetimes.md has the rules.
+/// an ordinary cluster leaves all lists empty. `raft-trace explain lifetime` has the rules.
 package struct ClusterLifetimes: Sendable {
   /// The lifetimes that succeed another one; each comes after its predecessor.
   package var later: [ClusterLifetime] = []

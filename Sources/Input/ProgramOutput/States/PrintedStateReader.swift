@@ -5,7 +5,7 @@
 /// Reads the states that a program prints under its own names, in any notation that `PrintedValue` parses.
 ///
 /// `StateFinder` finds the records of a line, `PrintedStates` how the program numbers its entries, and `PrintedServer`
-/// what a record shows. Documentation/PrintedStates.md describes the input.
+/// what a record shows. Documentation/Contributing/ReadingRules.md describes the input.
 package struct PrintedStateReader: TraceReader {
   /// A batch ends after this many bytes, because each event holds a whole log.
   private static let batchLength = 64 << 10

@@ -1,7 +1,7 @@
 /// A specification of FizzBee's Raft tutorial as a transition system.
 ///
 /// A *thread* is a running action, and a *yield point* is a place where it can be interrupted. A step runs
-/// one thread to its next yield point. `Documentation/Tutorial.md` compares state counts.
+/// one thread to its next yield point. `samples/tutorial-replication/PROVENANCE.md` compares state counts.
 ///
 /// The steps follow FizzBee's semantics:
 ///

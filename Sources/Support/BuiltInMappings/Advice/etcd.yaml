@@ -1,4 +1,4 @@
-# The steps for etcd. Documentation/Causes.md describes the keys.
+# The steps for etcd. Documentation/Mappings.md describes the keys.
 #
 # Since etcd 3.5, `etcdctl member list` and the option `--cluster` need a leader. So a step that must work without one names
 # the endpoints, or asks the peer port, which answers even before a restarted member serves clients.

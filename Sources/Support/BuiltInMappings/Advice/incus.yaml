@@ -1,4 +1,4 @@
-# The steps for Incus and LXD. Documentation/Causes.md describes the keys.
+# The steps for Incus and LXD. Documentation/Mappings.md describes the keys.
 
 data: the folder `database` in the data directory
 

@@ -1,5 +1,5 @@
 # The steps for the etcd that is embedded in k3s. Other causes get the steps of etcd.yaml.
-# Documentation/Causes.md describes the keys.
+# Documentation/Mappings.md describes the keys.
 #
 # k3s does not ship etcdctl, and it manages the membership itself. A server with an empty database and without `--server`
 # begins a new cluster, so every step that joins a server names that option.

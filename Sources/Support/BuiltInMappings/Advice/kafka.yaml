@@ -1,4 +1,4 @@
-# The steps for Kafka's KRaft quorum. Documentation/Causes.md describes the keys.
+# The steps for Kafka's KRaft quorum. Documentation/Mappings.md describes the keys.
 #
 # kafka-metadata-quorum.sh needs a leader, so the causes that can leave none are confirmed from files and ports.
 # Its option --bootstrap-controller exists from version 3.7 on. METADATA_DIR is metadata.log.dir, or else the first of log.dirs.

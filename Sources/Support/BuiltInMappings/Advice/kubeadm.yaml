@@ -1,5 +1,5 @@
 # The steps for the etcd that kubeadm runs as a static pod. Other causes get the steps of etcd.yaml.
-# Documentation/Causes.md describes the keys.
+# Documentation/Mappings.md describes the keys.
 #
 # kubectl needs a working etcd, so the steps that confirm a cause use crictl and the plain HTTP port 2381 where they can.
 

@@ -1,4 +1,4 @@
-# The steps for NATS JetStream. Documentation/Causes.md describes the keys.
+# The steps for NATS JetStream. Documentation/Mappings.md describes the keys.
 #
 # Port 8222 is the usual monitoring port, which answers without a leader. `nats server` commands need a user of the system account.
 # A server's Raft ID is derived from its server_name, so a removed server returns under a new name.

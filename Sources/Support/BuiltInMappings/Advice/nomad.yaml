@@ -1,4 +1,4 @@
-# The steps for Nomad. Documentation/Causes.md describes the keys.
+# The steps for Nomad. Documentation/Mappings.md describes the keys.
 #
 # With `-stale`, a server answers from its own state, so the command works without a leader. The leader adds every server that
 # gossip shows alive to the Raft configuration, so joining the gossip pool is enough to become a member.

@@ -1,4 +1,4 @@
-# The steps for OVN's clustered ovsdb-server. Documentation/Causes.md describes the keys.
+# The steps for OVN's clustered ovsdb-server. Documentation/Mappings.md describes the keys.
 #
 # DB is OVN_Northbound or OVN_Southbound, which are separate clusters. SOCKET is the control socket, such as /var/run/ovn/ovnnb_db.ctl,
 # and FILE is the database file, such as ovnnb_db.db. ADDRESS and PEER are Raft addresses, such as tcp:192.0.2.1:6643.

@@ -1,4 +1,4 @@
-# The steps for RabbitMQ's quorum queues and its metadata store, Khepri. Documentation/Causes.md describes the keys.
+# The steps for RabbitMQ's quorum queues and its metadata store, Khepri. Documentation/Mappings.md describes the keys.
 #
 # A node does not finish booting without a leader of the metadata store. `ping` answers in that state, and `cluster_status` does not.
 # `join_cluster` erases the data of the node that joins. Before version 4.1, it must run between `stop_app` and `start_app`.

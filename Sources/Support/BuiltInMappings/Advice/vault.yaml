@@ -1,4 +1,4 @@
-# The steps for Vault with integrated storage. Documentation/Causes.md describes the keys.
+# The steps for Vault with integrated storage. Documentation/Mappings.md describes the keys.
 #
 # `vault status` works on a sealed server and without a leader; `vault operator raft list-peers` does not. A server takes no
 # part in Raft until it is unsealed, so each start is followed by unsealing. No step initializes a server, because logs cannot

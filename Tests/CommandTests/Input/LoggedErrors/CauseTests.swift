@@ -299,14 +299,14 @@ struct CauseTests {
       text.contains(":4 a line like “slow fdatasync took=1s"), "line 4 took 4 s, so its words are not these")
   }
 
-  @Test func theGuideListsEveryCause() throws {
+  @Test func explainListsEveryCause() throws {
     let sandbox = try Sandbox()
     let table = try sandbox.text(of: "Sources/Support/BuiltInMappings/causes.yaml")
-    let guide = try sandbox.text(of: "Documentation/Guides/DiagnoseACluster.md")
+    let list = try sandbox.run("raft-trace explain causes").output
     let names = table.split(separator: "\n- name: ").dropFirst().filter { $0.contains("  summary: ") }.map {
       $0.prefix { $0 != "\n" }
     }
     #expect(names.count > 40)
-    for name in names { #expect(guide.contains("`\(name)`"), "\(name)") }
+    for name in names { #expect(list.contains("• \(name): "), "\(name)") }
   }
 }

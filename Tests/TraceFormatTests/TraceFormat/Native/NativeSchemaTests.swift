@@ -144,8 +144,9 @@ struct NativeSchemaTests {
 
   @Test("The examples in the document are read without complaint and are canonical")
   func examples() throws {
-    let document = try PackageFile.text("Documentation/TraceFormat.md")
-    let blocks = document.components(between: "```json\n", and: "```")
+    let document = try PackageFile.text("Documentation/Contributing/ReadingRules.md")
+    let header = try PackageFile.text("Documentation/TraceFormat/header.ndjson")
+    let blocks = document.components(between: "```json\n", and: "```") + [header]
     #expect(blocks.count == 2)
     for block in blocks {
       for line in block.split(separator: "\n") {

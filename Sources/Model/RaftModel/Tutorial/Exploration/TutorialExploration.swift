@@ -1,7 +1,7 @@
 /// Explores the tutorial in the same order as FizzBee, so that the counts of both can be compared.
 ///
 /// FizzBee's states omit call arguments and the counts of started actions, so the states that it finds depend
-/// on the order of its queue. They include the thread that ran last. See `Documentation/Tutorial.md`.
+/// on the order of its queue. They include the thread that ran last. See `samples/tutorial-replication/PROVENANCE.md`.
 public struct TutorialExploration {
   /// The counts that FizzBee reports for an exploration.
   public struct Counts: Hashable, Sendable {

@@ -33,8 +33,18 @@ struct SpecMappingTests {
     let reading = try StateFixtures.read(blocks[place - 1], mapping: try mapping(blocks[place]))
     #expect(reading.errors.isEmpty)
     let writer = NativeTraceWriter(symbols: reading.symbols, dialect: SourceDialect())
-    #expect(Self.lines(reading, writer) == blocks[place + 1])
+    #expect(Self.lines(reading, writer) == Self.exampleEvents)
   }
+
+  private static let exampleEvents = """
+    {"event":"start","server":"a"}
+    {"event":"start","server":"b"}
+    {"event":"campaignStarted","server":"a"}
+    {"event":"roleChanged","server":"a","role":"candidate"}
+    {"event":"voteGranted","server":"a","candidate":"a","term":1,"lastLogIndex":0,"lastLogTerm":0}
+    {"event":"messageSent","server":"a","message":{"type":"RequestVoteRequest","from":"a","to":"b","term":1}}
+
+    """
 
   /// Native lines without the header, the observations and the places.
   private static func lines(_ reading: StateFixtures.Reading, _ writer: NativeTraceWriter) -> String {
