@@ -37,7 +37,7 @@ struct RaftTrace: ParsableCommand {
         73   output cannot be written
         141  the output pipe was closed
       """,
-    version: "0.8.0",
+    version: "0.9.0",
     subcommands: commands.map { $0 } + [LayOut.self])
 
   static var commands: [any Subcommand.Type] {
