@@ -22,13 +22,14 @@ struct ImportTests {
 
   @Test(
     "A saved run is opened as a run with the same trace",
-    arguments: [
-      "scenario=first-election&at=11", "scenario=tutorial-bug&at=20",
-      "features=pre-vote&steps=timeout.n2,duplicate.n2.n1,deliver-all,crash.n2",
-      "servers=4&members=3&features=no-op,one-server&steps=timeout.n1,deliver-all,append.n1.n2,deliver-all,configure.n1.voters-n1-n2-n3-n4",
-      "mutation=vote-twice&steps=timeout.n1,timeout.n2,deliver-all",
-      "model=tutorial-election&steps=start.Node2.ElectionTimeout,finish.Node2.ElectionTimeout,crash.Node1",
-    ])
+    arguments: TestScale.sample(
+      [
+        "scenario=first-election&at=11", "scenario=tutorial-bug&at=20",
+        "features=pre-vote&steps=timeout.n2,duplicate.n2.n1,deliver-all,crash.n2",
+        "servers=4&members=3&features=no-op,one-server&steps=timeout.n1,deliver-all,append.n1.n2,deliver-all,configure.n1.voters-n1-n2-n3-n4",
+        "mutation=vote-twice&steps=timeout.n1,timeout.n2,deliver-all",
+        "model=tutorial-election&steps=start.Node2.ElectionTimeout,finish.Node2.ElectionTimeout,crash.Node1",
+      ], quick: 3))
   func roundTrip(address: String) throws {
     let saved = try Board(address: address)
     let opened = try Board(load(saved.trace.native).address)
@@ -43,7 +44,7 @@ struct ImportTests {
     #expect(try Board(opening.address).violated.contains("CommitCurrentTerm"))
   }
 
-  @Test("A mutant is preferred to Raft if only its trace has the same events")
+  @Test("A mutant is preferred to Raft if only its trace has the same events", .long)
   func readsAreCompared() throws {
     let steps = "timeout.n1,deliver-all,command.n1,append.n1.n2,deliver-all,read.n1"
     let saved = try Board(address: "mutation=read-without-heartbeat&steps=\(steps)")
@@ -51,7 +52,7 @@ struct ImportTests {
     #expect(opening.address.base.contains("mutation=read-without-heartbeat"))
   }
 
-  @Test("A trace that the model cannot re-execute is rejected at its first such line")
+  @Test("A trace that the model cannot re-execute is rejected at its first such line", .long)
   func rejected() throws {
     let saved = try Board(address: "mutation=vote-twice&steps=timeout.n1,timeout.n2,deliver.n1.n2").trace
       .native

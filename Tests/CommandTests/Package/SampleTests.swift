@@ -56,7 +56,7 @@ struct SampleTests {
     #expect(output.contains("\nRule: ") || lines.count > 20, "\(output)")
   }
 
-  @Test("The report as JSON follows its schema", arguments: TestScale.sample(Samples.traces, quick: 3))
+  @Test("The report as JSON follows its schema", arguments: TestScale.sample(Samples.traces))
   func json(files: String) throws {
     let schema = try JSONSchema(PackageFile.text("Documentation/report.schema.json"))
     let outcome = try Sandbox().run("raft-trace check --output json \(files)")

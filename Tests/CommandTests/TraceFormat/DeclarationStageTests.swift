@@ -47,26 +47,27 @@ struct DeclarationStageTests {
 
   @Test(
     "Lines without an order among the servers prove nothing by it",
-    arguments: [
+    arguments: TestScale.sample([
       "sort -s -k1,1 run.log > joined.log; raft-trace check --every-step joined.log",
       "for n in a b c; do grep node=$n run.log > $n.log; done; raft-trace check --every-step a.log b.log c.log",
       "for n in a b c; do grep node=$n run.log > $n.log; done; raft-trace convert -o all.ndjson a.log b.log c.log;"
         + "raft-trace check --every-step all.ndjson",
       "sort -s -t, -k2,2 \(messages) > joined.ndjson; raft-trace check --every-step joined.ndjson",
-    ])
+    ]))
   func unorderedLines(command: String) throws {
     let outcome = try run(command)
     #expect(outcome.status == 0 && !outcome.output.contains("check --every-step"), "\(outcome)")
   }
 
-  @Test(arguments: ["convert", "minimize"])
+  @Test(arguments: TestScale.sample(["convert", "minimize"]))
   func aWrittenTraceKeepsThePromise(command: String) throws {
     let outcome = try run(
       "raft-trace \(command) --every-step -o out.ndjson run.log > /dev/null; raft-trace check out.ndjson")
     #expect(outcome.status == 1 && outcome.words.contains("quorum"), "\(outcome)")
   }
 
-  @Test(arguments: ["--every-step", "--complete --voters 3", "--complete --voters n1,n2,n3"])
+  @Test(
+    arguments: TestScale.sample(["--every-step", "--complete --voters 3", "--complete --voters n1,n2,n3"]))
   func declaredVotersReachTheReplay(options: String) throws {
     let correct = try run("raft-trace check \(options) \(Self.messages)")
     #expect(correct.status == 0 && !correct.output.contains(/Quorums were not|--voters is not/), "\(correct)")
@@ -75,7 +76,7 @@ struct DeclarationStageTests {
     #expect(faulty.status == 1 && faulty.output.contains("> t.ndjson:23 "), "\(faulty)")
   }
 
-  @Test func aLateServerWithdrawsTheVoters() throws {
+  @Test(.long) func aLateServerWithdrawsTheVoters() throws {
     let idle = #"{"event":"observed","server":"n2","after":{"commitIndex":1}}"#
     let late = #"{"event":"start","server":"n4"}"#
     let trace = "{ sed 23d \(Self.messages); yes '\(idle)' | head -17000; } > t.ndjson"
@@ -85,15 +86,18 @@ struct DeclarationStageTests {
     #expect(outcome.status == 0 && outcome.words.contains("Quorums were not checked"), "\(outcome)")
   }
 
-  @Test(arguments: [
-    ("sed 's/ commit=.//' run.log > r.log; raft-trace check --every-step r.log", "no commit index was read"),
-    (
-      "sed 's/ log=[^ ]*//;/node=[bc]/s/ commit=.//' run.log > r.log; raft-trace check --every-step r.log",
-      "could not be compared"
-    ),
-    ("raft-trace check --trust-guess --every-step \(events)", "could not be compared"),
-    ("raft-trace check --trust-guess --complete --voters 3 \(events)", "could not be compared"),
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      (
+        "sed 's/ commit=.//' run.log > r.log; raft-trace check --every-step r.log", "no commit index was read"
+      ),
+      (
+        "sed 's/ log=[^ ]*//;/node=[bc]/s/ commit=.//' run.log > r.log; raft-trace check --every-step r.log",
+        "could not be compared"
+      ),
+      ("raft-trace check --trust-guess --every-step \(events)", "could not be compared"),
+      ("raft-trace check --trust-guess --complete --voters 3 \(events)", "could not be compared"),
+    ]))
   func anUnusedPromiseDoesNotConform(command: String, reason: String) throws {
     let outcome = try run(command)
     #expect(outcome.status == 2 && outcome.words.contains(reason), "\(outcome)")
@@ -104,7 +108,7 @@ struct DeclarationStageTests {
     #expect(!outcome.output.contains("--every-step"), "\(outcome)")
   }
 
-  @Test func theProofOutlastsTheRemarks() throws {
+  @Test(.long) func theProofOutlastsTheRemarks() throws {
     let unpack = "gzip -dc Tests/Fixtures/Verdict/Programs/lab-matchlen.log.gz > lab.log"
     let short = try run("\(unpack); raft-trace check lab.log").output
     #expect(!short.contains(/more line|Fields read|sentinel|Read \d/), "\(short)")

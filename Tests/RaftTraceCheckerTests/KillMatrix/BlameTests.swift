@@ -17,7 +17,7 @@ struct BlameTests {
 
   @Test(
     "No kept counterexample is rejected before its first wrong step",
-    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 4))
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }))
   func kept(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for counterexample in try mutation.counterexamples().counterexamples {
@@ -28,7 +28,7 @@ struct BlameTests {
 
   @Test(
     "The same schedules without the mutation are not rejected",
-    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 4))
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }))
   func sameSchedule(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for counterexample in try mutation.counterexamples().counterexamples {
@@ -43,7 +43,7 @@ struct BlameTests {
 
   @Test(
     "No random run is rejected before its first wrong step",
-    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 2))
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }))
   func random(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for seed in Self.seeds {

@@ -63,8 +63,7 @@ struct EvidenceLadderTests {
   }
 
   @Test(
-    "No rung loses a mutant's violation",
-    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 3))
+    "No rung loses a mutant's violation", arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }))
   func faulty(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for known in try mutation.counterexamples().counterexamples where !known.lines.isEmpty {
@@ -84,7 +83,9 @@ struct EvidenceLadderTests {
     }
   }
 
-  @Test("No rung accuses a correct run, whole or with a gap", arguments: TestScale.seeds(quick: 1, full: 100))
+  @Test(
+    "No rung accuses a correct run, whole or with a gap", .long,
+    arguments: TestScale.seeds(quick: 1, full: 100))
   func correct(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let run = Self.correctRun(seed, &random)

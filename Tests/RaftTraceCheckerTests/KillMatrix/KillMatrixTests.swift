@@ -59,7 +59,7 @@ struct KillMatrixTests {
 
   @Test(
     "Conformance sees every mutation, and no layer sees it earlier",
-    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 3))
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }))
   func conformanceIsFirst(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     let row = try killMatrixRow(mutation)
@@ -71,7 +71,7 @@ struct KillMatrixTests {
 
   @Test(
     "Without the mutation nothing fires on the same schedule",
-    arguments: MutationCatalogue.all.map { $0.name })
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 25))
   func sameSchedule(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     let model = LayeredModel(mutation.unmutatedModel)

@@ -30,7 +30,7 @@ struct ModelOracleTests {
   /// Chance alone seldom reaches the damage, so each walk sets out from a state of the known run.
   @Test(
     "The check finds the property that a mutant breaks",
-    arguments: TestScale.sample(known.keys.sorted(), quick: 8))
+    arguments: TestScale.sample(known.keys.sorted(), quick: 2))
   func faulty(name: String) throws {
     let model = try #require(MutationCatalogue.named(name)).model
     let judge = LayeredModel(model, views: [.figure3])

@@ -8,7 +8,7 @@ import TraceFormat
 struct RecordingLawTests {
   private static let laterSteps = 120
 
-  @Test(arguments: TestScale.sample(ModelOracleTests.known.keys.sorted(), quick: 4))
+  @Test(arguments: TestScale.sample(ModelOracleTests.known.keys.sorted()))
   func aViolationStays(name: String) throws {
     let model = try #require(MutationCatalogue.named(name)).model
     let steps = try Scenario(try #require(ModelOracleTests.known[name]), in: model).steps
@@ -29,7 +29,7 @@ struct RecordingLawTests {
     }
   }
 
-  @Test(arguments: TestScale.seeds(quick: 2, full: 30))
+  @Test(.long, arguments: TestScale.seeds(quick: 2, full: 30))
   func aCorrectRunConforms(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     var walk = WeightedWalk(RaftModel.random(using: &random), seed: seed)

@@ -63,7 +63,7 @@ import TraceFormat
     #expect(try outcome(days) == "violates")
   }
 
-  @Test(arguments: [InputSample.Kind.etcd, .hashicorp])
+  @Test(arguments: TestScale.sample([InputSample.Kind.etcd, .hashicorp]))
   func `A shorter copy of the logs is not another run`(kind: InputSample.Kind) throws {
     let logs = Self.logs(kind, violates: true, in: "new/")
     let copies = logs.map { file in

@@ -10,7 +10,7 @@ struct SimulationTests {
   private static let seeds =
     TestScale.seeds(quick: 8, full: 8)
 
-  @Test("Runs that show all of it conform, and decide every property")
+  @Test("Runs that show all of it conform, and decide every property", .long)
   func whole() {
     var decided: Set<PropertyKind> = []
     for seed in Self.seeds {
@@ -25,7 +25,7 @@ struct SimulationTests {
   private static let variants: [(Hiding.Extent, Bool)] =
     Hiding.Extent.allCases.map { ($0, false) } + [(.fields, true), (.details, true), (.kinds, true)]
 
-  @Test("Less of a run conforms as well", arguments: TestScale.sample(variants, quick: 2))
+  @Test("Less of a run conforms as well", arguments: TestScale.sample(variants))
   func hidden(_ extent: Hiding.Extent, isComplete: Bool) {
     for seed in Self.seeds {
       var hiding = Hiding(extent, seed: seed, keepsCompleteness: isComplete)

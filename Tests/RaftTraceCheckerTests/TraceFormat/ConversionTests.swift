@@ -77,7 +77,7 @@ struct ConversionTests {
 
   @Test(
     "Damaged complete traces, alone and beside a history with another dialect",
-    arguments: TestScale.sample(1...UInt64(24), quick: 3))
+    arguments: TestScale.sample(1...UInt64(24)))
   func traces(seed: UInt64) throws {
     var trace = try files("Tests/Fixtures/Released/\(seed % 3 == 0 ? "minimized" : "simulated").ndjson")
     if seed % 2 == 1 {
@@ -86,7 +86,7 @@ struct ConversionTests {
     try expectSameVerdict(seed < 5 ? trace : damaged(trace, seed: seed), "seed \(seed)")
   }
 
-  @Test("Random histories, whole and damaged", arguments: [false, true])
+  @Test("Random histories, whole and damaged", arguments: TestScale.sample([false, true]))
   func histories(hasAppends: Bool) throws {
     var verdicts: Set<Verdict> = []
     for seed in TestScale.seeds(quick: 10, full: 100) {

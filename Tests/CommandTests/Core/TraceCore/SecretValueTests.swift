@@ -49,7 +49,7 @@ struct SecretValueTests {
     }
   }
 
-  @Test("No output shows the secret of an input", arguments: TestScale.sample(formats, quick: 4))
+  @Test("No output shows the secret of an input", arguments: TestScale.sample(formats))
   func inputs(_ format: String) throws {
     let control = try run(Self.viewer, on: format, .control)
     #expect(control.status == 0, "\(control.errors)")
@@ -105,7 +105,7 @@ struct SecretValueTests {
     "node=\(server) term=1 role=\(role) log=\(log)"
   }
 
-  @Test(arguments: ["check", "convert", "view --no-open -o -"])
+  @Test(arguments: TestScale.sample(["check", "convert", "view --no-open -o -"]))
   func `An ordinary word is masked in a pair with the name of a password`(command: String) throws {
     func output(name: String) throws -> String {
       let lines = [(1, "leader", "zebrafish"), (2, "follower", "zebrafowl")].map { server, role, word in
@@ -147,7 +147,7 @@ struct SecretValueTests {
 
   @Test(
     "Commands that differ only in a secret violate Raft, and no spelling shows it",
-    arguments: TestScale.sample(runs.indices, quick: 3))
+    arguments: TestScale.sample(runs.indices))
   func spellings(_ number: Int) throws {
     let sandbox = try Sandbox()
     try sandbox.write(PlantedSecret.control.filled(Self.runs[number]), to: "run")
@@ -186,7 +186,7 @@ struct SecretValueTests {
     #expect(report.contains("server01 appends") && report.contains("password: [masked]"))
   }
 
-  @Test("The title of a column shows its cells to be secret")
+  @Test("The title of a column shows its cells to be secret", .long)
   func column() throws {
     let sandbox = try Sandbox()
     let rows = "node,term,role,NAME\nn1,1,candidate,sunshine\nn1,1,leader,\"open, \"\"sesame\"\"\"\n"

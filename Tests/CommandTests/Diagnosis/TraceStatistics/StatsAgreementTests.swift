@@ -23,7 +23,7 @@ struct StatsAgreementTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(Samples.traces, quick: 3))
+  @Test(arguments: TestScale.sample(Samples.traces))
   func `Both give the same state and phases, and keep their keys`(files: String) throws {
     let check = try report("check", files)
     let stats = try report("stats", files)
@@ -41,14 +41,14 @@ struct StatsAgreementTests {
     }
   }
 
-  @Test(arguments: ["", "--since 07:00:46"])
+  @Test(arguments: TestScale.sample(["", "--since 07:00:46"]))
   func `Two leaders of a term are a fault, also in a later period`(options: String) throws {
     let stats = try report("stats \(options)", Self.twoLeaders)
     #expect(stats["state"] == .string("FAULT"))
     #expect(stats["phases"] != nil)
   }
 
-  @Test func `The text names the violation, and the command still succeeds`() throws {
+  @Test(.long) func `The text names the violation, and the command still succeeds`() throws {
     let outcome = try Sandbox().run("raft-trace stats \(Self.twoLeaders)")
     #expect(outcome.status == 0)
     #expect(outcome.words.hasPrefix("FAULT"))

@@ -69,11 +69,12 @@ struct BackupAdviceTests {
       text.contains("Copy the data directory of every member. Follow the system's procedure"), "\(text)")
   }
 
-  @Test(arguments: [
-    "DisasterRecoveries/etcd-wiped-majority-outvotes", "DisasterRecoveries/etcd-force-evicts-majority",
-    "DisasterRecoveries/etcd-force-on-other-port", "RiskyRepairs/etcd-majority-damaged",
-    "RiskyRepairs/vault-damaged-after-init", "LostQuorums/two-cluster-ids",
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      "DisasterRecoveries/etcd-wiped-majority-outvotes", "DisasterRecoveries/etcd-force-evicts-majority",
+      "DisasterRecoveries/etcd-force-on-other-port", "RiskyRepairs/etcd-majority-damaged",
+      "RiskyRepairs/vault-damaged-after-init", "LostQuorums/two-cluster-ids",
+    ]))
   func inAReport(folder: String) throws {
     let output = try Sandbox().run("raft-trace check --json Tests/Fixtures/Diagnosis/\(folder)/*").output
     let report = try JSONSerialization.jsonObject(with: Data(output.utf8)) as? [String: Any]

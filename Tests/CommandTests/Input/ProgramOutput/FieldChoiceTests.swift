@@ -17,17 +17,18 @@ struct FieldChoiceTests {
     return try JSONValue(sandbox.run("raft-trace check --json MC.out").output)
   }
 
-  @Test(arguments: [
-    [history, entries], [entries, history], [history, "body |-> [\(entries)]"],
-    [history, entries.replacing("mentries", with: "logEntries")],
-    [history, entries.replacing("mentries", with: "mbatch")],
-    [entries.replacing("mentries", with: "mlog")],
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      [history, entries], [entries, history], [history, "body |-> [\(entries)]"],
+      [history, entries.replacing("mentries", with: "logEntries")],
+      [history, entries.replacing("mentries", with: "mbatch")],
+      [entries.replacing("mentries", with: "mlog")],
+    ]))
   func `The sender's whole log is not taken for the entries`(fields: [String]) throws {
     #expect(try check(requestWith: fields)["verdict"] == .string("conforms"))
   }
 
-  @Test(arguments: [true, false])
+  @Test(arguments: TestScale.sample([true, false]))
   func `Wrong entries are found beside the history field`(isHistoryFirst: Bool) throws {
     let fields = [Self.history, "mentries |-> <<[term |-> 2, value |-> w1], [term |-> 2, value |-> w2]>>"]
     let report = try check(requestWith: isHistoryFirst ? fields : fields.reversed())

@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 
 @Suite("One printed side of a message is an arrow, and no sign of a fault", .serialized)
@@ -34,7 +35,7 @@ struct PrintedMessageTests {
     return try sandbox.run("raft-trace \(command) --mapping m.yaml run.log")
   }
 
-  @Test(arguments: ["", "--all"])
+  @Test(arguments: TestScale.sample(["", "--all"]))
   func `Each message is one ordinary arrow`(option: String) throws {
     let lines = [
       "n1 campaigns in 1", "n1 asks n2", "n1 asks n3", "n2 is asked by n1", "n4 is asked by n1", "n1 leads 1",

@@ -86,7 +86,7 @@ struct PrintedStateTests {
         "terms", "from 0", "sentinel", "index and term", "objects from 0", "snapshot", "snapshot from 0",
         "tail", "end", "Go",
         "Python", "by name", "CSV", "array", "dictionary", "commas",
-      ], quick: 3), [false, true])
+      ]), [false, true])
   func `Each form of a run gets the same verdict`(form: String, isFaulty: Bool) throws {
     var lines = Self.run(isFaulty: isFaulty).map { Self.record($0, as: form) }
     if form == "CSV" { lines.insert("node,term,state,log,commit", at: 0) }
@@ -141,11 +141,12 @@ struct PrintedStateTests {
       outcome.status == 2 && outcome.words.contains("run.txt:2 has a log that is compacted"), "\(outcome)")
   }
 
-  @Test(arguments: [
-    (#""term":1,"currentTerm":2,"role":"leader""#, "“term” could be the term too"),
-    (#""currentTerm":2,"term":1,"role":"leader""#, "“term” could be the term too"),
-    (#""term":1,"role":2"#, "Role 2 is probably leader"),
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      (#""term":1,"currentTerm":2,"role":"leader""#, "“term” could be the term too"),
+      (#""currentTerm":2,"term":1,"role":"leader""#, "“term” could be the term too"),
+      (#""term":1,"role":2"#, "Role 2 is probably leader"),
+    ]))
   func `Unclear fields remain a guess`(fields: String, remark: String) throws {
     let lines = ["a", "b"].map { #"{"node":"\#($0)",\#(fields),"log":[1]}"# }
     let outcome = try check(lines)

@@ -23,7 +23,7 @@ struct PublicProgramTests {
     return try JSONDecoder().decode([Run].self, from: Data(contentsOf: index))
   }
 
-  @Test(arguments: try TestScale.sample(runs(), quick: 2))
+  @Test(.long, arguments: try TestScale.sample(runs(), quick: 2))
   func theReportIsRight(run: Run) throws {
     let sandbox = try Sandbox()
     let first = try sandbox.run("gzip -dc \(Self.folder)/\(run.file) > run.log && raft-trace check run.log")

@@ -58,7 +58,7 @@ struct StateSpellingTests {
     "Node #ID state:\n  role: #ROLE\n  term: #TERM\n  voted_for: #VOTE\n  commit_index: #COMMIT\n  log: #LOG",
   ]
 
-  @Test(arguments: forms, [false, true])
+  @Test(arguments: TestScale.sample(forms), [false, true])
   func `Each form gives the verdict, from the vote and the commit index too`(form: String, isFaulty: Bool)
     throws
   {
@@ -67,13 +67,14 @@ struct StateSpellingTests {
     #expect(outcome.words.contains("as vote") && outcome.words.contains("as commit index"), "\(outcome)")
   }
 
-  @Test(arguments: [
-    "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], wants to commit 7",
-    "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], leader commit 7",
-    "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], will commit 7",
-    "node 3 lost leader, term 2, voted for 2, commit index 0",
-    "node 3 follows leader 2, term 2, voted for 2, commit index 0",
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], wants to commit 7",
+      "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], leader commit 7",
+      "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], will commit 7",
+      "node 3 lost leader, term 2, voted for 2, commit index 0",
+      "node 3 follows leader 2, term 2, voted for 2, commit index 0",
+    ]))
   func `Words about a message or another server are no part of the state`(line: String) throws {
     var all = lines(Self.forms[1], isFaulty: false)
     all.insert(line, at: 13)
@@ -102,7 +103,7 @@ struct StateSpellingTests {
     #expect(outcome.status == 2 && outcome.words.contains("“commit index” could not be read"), "\(outcome)")
   }
 
-  @Test func `Doubtful states get no advice on mappings or hosts`() throws {
+  @Test(.long) func `Doubtful states get no advice on mappings or hosts`() throws {
     let numbered = lines("node=#ID term=#TERM role=#ROLE vote=#VOTE commit=#COMMIT log=#LOG", isFaulty: false)
       .map {
         $0.replacing("follower", with: "0").replacing("candidate", with: "1").replacing("leader", with: "2")

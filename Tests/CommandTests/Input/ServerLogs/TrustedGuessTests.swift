@@ -13,14 +13,15 @@ struct TrustedGuessTests {
     return try sandbox.run("raft-trace \(command) run.log")
   }
 
-  @Test(arguments: [
-    election + "n3 needs 2 votes to become leader in term 1",
-    election + "n3: another node won the election for term 1",
-    election + "--- Trial 2 ---|n2 became leader term 1",
-    election + "n1 applied index=1 cmd=x state=leader|n2 applied index=1 cmd=x state=follower",
-    "node,state,term,commit|n1,leader,1,3|n2,follower,1,3|n2,down,,|n2,follower,1,0",
-    "node,dir,peer,type,term|n1,out,n2,AppendEntries,1|n2,in,n1,AppendEntries,1",
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      election + "n3 needs 2 votes to become leader in term 1",
+      election + "n3: another node won the election for term 1",
+      election + "--- Trial 2 ---|n2 became leader term 1",
+      election + "n1 applied index=1 cmd=x state=leader|n2 applied index=1 cmd=x state=follower",
+      "node,state,term,commit|n1,leader,1,3|n2,follower,1,3|n2,down,,|n2,follower,1,0",
+      "node,dir,peer,type,term|n1,out,n2,AppendEntries,1|n2,in,n1,AppendEntries,1",
+    ]))
   func `A correct run conforms`(lines: String) throws {
     let outcome = try run("check --trust-guess", lines)
     #expect(outcome.status == 0, "\(outcome)")
@@ -38,17 +39,18 @@ struct TrustedGuessTests {
           "from,to,type,term,granted|n2,n1,RequestVoteReply,1,true|n2,n3,RequestVoteReply,1,true",
           "OneVotePerTerm"
         ),
-      ], quick: 2))
+      ]))
   func `A fault is found and minimized`(lines: String, property: String) throws {
     let outcome = try run("check --trust-guess", lines)
     #expect(outcome.output.hasPrefix("VIOLATES \(property)"), "\(outcome)")
     #expect(try run("minimize -o small.ndjson", lines).status == 0)
   }
 
-  @Test(arguments: [
-    ("time,node,state,term|10:00:03,n2,leader,3|10:00:02,n2,follower,2", "order"),
-    (election + "n3 became leader", "run.log:4 shows a new leader"),
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      ("time,node,state,term|10:00:03,n2,leader,3|10:00:02,n2,follower,2", "order"),
+      (election + "n3 became leader", "run.log:4 shows a new leader"),
+    ]))
   func `Lines that cannot decide are named`(lines: String, reason: String) throws {
     let outcome = try run("check --trust-guess", lines)
     #expect(outcome.status == 2 && outcome.output.contains(reason), "\(outcome)")

@@ -5,7 +5,7 @@ import Testing
 struct FizzBeeRunTests {
   private static let graph = "samples/fizzbee-volatile-vote/error-graph.json"
 
-  @Test("A run is one input", arguments: ["out", "out/run_1", "out/run_1/*"])
+  @Test("A run is one input", arguments: TestScale.sample(["out", "out/run_1", "out/run_1/*"]))
   func oneInput(arguments: String) throws {
     let outcome = try Sandbox().run(
       "mkdir -p out/run_1 && cp \(Self.graph) out/run_1 && "
@@ -16,7 +16,8 @@ struct FizzBeeRunTests {
     #expect(!outcome.output.contains("behaviors"))
   }
 
-  @Test("Saved output names the failure only of its own path", arguments: ["Init", "Other"])
+  @Test(
+    "Saved output names the failure only of its own path", arguments: TestScale.sample(["Init", "Other"]))
   func savedOutput(link: String) throws {
     let graph =
       #"[{"Node":{"roles":[{"ref_string":"N#0","fields":{"term":0,"mode":"Follower"}}]},"Name":"Init"}]"#
@@ -59,7 +60,8 @@ struct FizzBeeRunTests {
   }
 
   @Test(
-    "A newer run without a trace is named beside the run that is read", arguments: [1, 2], [false, true])
+    "A newer run without a trace is named beside the run that is read", arguments: TestScale.sample([1, 2]),
+    [false, true])
   func newerRunWithoutTrace(failed: Int, hasLink: Bool) throws {
     let outcome = try Self.sandbox(runs: 3, failed: failed, hasLink: hasLink).run("raft-trace check out")
     let expected =
@@ -69,7 +71,9 @@ struct FizzBeeRunTests {
     #expect(outcome.errors == expected)
   }
 
-  @Test("The newest run is read and named, also through its link", arguments: [1, 2, 3], [false, true])
+  @Test(
+    "The newest run is read and named, also through its link", arguments: TestScale.sample([1, 2, 3]),
+    [false, true])
   func newestRun(count: Int, hasLink: Bool) throws {
     let outcome = try Self.sandbox(runs: count, failed: count, hasLink: hasLink).run("raft-trace check out")
     let place = count == 1 ? "the only run" : "the newest of \(count) runs"
@@ -77,7 +81,9 @@ struct FizzBeeRunTests {
     #expect(!outcome.output.contains("behaviors"))
   }
 
-  @Test("A run that the user names needs no remark", arguments: [runs[0], runs[0] + "/", "latest"])
+  @Test(
+    "A run that the user names needs no remark",
+    arguments: TestScale.sample([runs[0], runs[0] + "/", "latest"]))
   func namedRun(name: String) throws {
     let outcome = try Self.sandbox(runs: 2, failed: 2, hasLink: true).run("raft-trace check out/\(name)")
     #expect(outcome.status == 1)

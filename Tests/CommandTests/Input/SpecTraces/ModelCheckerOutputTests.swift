@@ -6,10 +6,10 @@ import Testing
 struct ModelCheckerOutputTests {
   @Test(
     "The report says what the states show",
-    arguments: [
+    arguments: TestScale.sample([
       ("hidden-members.out", "only if the members never change"), ("without-actions.out", "Read 12 states"),
       ("unknown-request.out", "r2 removed entries without a conflict"), ("returns.txt", "VIOLATES"),
-    ])
+    ]))
   func report(file: String, says: String) throws {
     let path = PackageFile.root + "/Tests/Fixtures/Input/ModelCheckerOutputs/\(file)"
     let outcome = try Sandbox().run("raft-trace check \(path)")

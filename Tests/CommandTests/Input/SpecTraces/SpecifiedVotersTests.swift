@@ -11,7 +11,9 @@ struct SpecifiedVotersTests {
     return try sandbox.run("raft-trace check MC.out").words
   }
 
-  @Test("A flag that changes in a campaign is no configuration", arguments: ["timerExpired", "ready"])
+  @Test(
+    "A flag that changes in a campaign is no configuration",
+    arguments: TestScale.sample(["timerExpired", "ready"]))
   func timer(name: String) throws {
     let report = try report(of: "timer-flag-is-taken-for-a-configuration") {
       $0.replacing("timerExpired", with: name)
@@ -30,7 +32,9 @@ struct SpecifiedVotersTests {
 
   @Test(
     "Two variables are one joint configuration",
-    arguments: [("config", "configOld"), ("newVoters", "oldVoters"), ("members", "outgoingMembers")])
+    arguments: TestScale.sample([
+      ("config", "configOld"), ("newVoters", "oldVoters"), ("members", "outgoingMembers"),
+    ]))
   func jointConfiguration(new: String, old: String) throws {
     let report = try report(of: "legal-entry-into-joint-configuration-is-marked") {
       $0.replacing("config = ", with: "\(new) = ").replacing("configOld = ", with: "\(old) = ")

@@ -23,7 +23,7 @@ struct ClusterScreenDefaultTests {
         ("tail-after-leave", ["unless it has left for good"], "has not joined"),
         ("client-agent", ["UNKNOWN", "RPC failed to server"], "between all servers"),
         ("candidate-after-failed-join", ["no leader"], "cannot join"),
-      ], quick: 2))
+      ]))
   func screen(folder: String, said: [String], unsaid: String) throws {
     let output = try Sandbox().run(
       "cd Tests/Fixtures/Diagnosis/AmbiguousLogs/\(folder) && raft-trace check *.log.gz"

@@ -23,7 +23,7 @@ struct DataRiskScreenTests {
     }
   }
 
-  @Test func aViolationHasTheStateTheDataTheCauseAndTheActionBeforeItsProof() throws {
+  @Test(.long) func aViolationHasTheStateTheDataTheCauseAndTheActionBeforeItsProof() throws {
     let outcome = try run(in: "DisasterRecoveries/etcd-wiped-majority-outvotes")
     #expect(outcome.status == 1)
     #expect(outcome.output.count { $0 == "\n" } <= 24)
@@ -36,17 +36,18 @@ struct DataRiskScreenTests {
       ], inOrderIn: outcome.words)
   }
 
-  @Test(arguments: [
-    "check --details", "check --json", "check --output-format markdown", "stats --details",
-    "view --no-open -o -",
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      "check --details", "check --json", "check --output-format markdown", "stats --details",
+      "view --no-open -o -",
+    ]))
   func everyOutputNamesTheHolder(command: String) throws {
     let report = try run(command, in: "DisasterRecoveries/etcd-wiped-majority-outvotes").words
     #expect(report.contains(/oak (probably has|may have) the only copy/))
     #expect(report.contains("Copy the data directory of oak"))
   }
 
-  @Test func scriptsGetTheHoldersAndTheSteps() throws {
+  @Test(.long) func scriptsGetTheHoldersAndTheSteps() throws {
     let output = try run("check --json", in: "DisasterRecoveries/etcd-wiped-majority-outvotes").output
     let report = try JSONSerialization.jsonObject(with: Data(output.utf8)) as? [String: Any]
     let risk = try #require(report?["dataAtRisk"] as? [String: Any])
@@ -58,13 +59,13 @@ struct DataRiskScreenTests {
     #expect(steps.last?["destructive"] as? Bool == true)
   }
 
-  @Test func aConvertedTraceNamesTheSameHolder() throws {
+  @Test(.long) func aConvertedTraceNamesTheSameHolder() throws {
     let logs = "Tests/Fixtures/Diagnosis/DisasterRecoveries/etcd-wiped-majority-outvotes/*"
     let report = try Sandbox().run("raft-trace convert -o t.ndjson \(logs); raft-trace check t.ndjson").words
     #expect(report.contains("Data at risk: oak probably has the only copy"))
   }
 
-  @Test(arguments: ["etcd-third-not-restarted", "etcd-wiped-pair-repeats-terms"])
+  @Test(arguments: TestScale.sample(["etcd-third-not-restarted", "etcd-wiped-pair-repeats-terms"]))
   func anUndecidedWipeStillAsksForTheCopy(folder: String) throws {
     let report = try run(in: "DisasterRecoveries/\(folder)").words
     expect(
@@ -72,23 +73,28 @@ struct DataRiskScreenTests {
       inOrderIn: report)
   }
 
-  @Test(arguments: [
-    "nomad-rolling-wipe", "nats-rolling-wipe", "etcd-restore", "etcd-force-new-cluster",
-    "nacos-standalone-recreated",
-  ])
+  @Test(
+    .long,
+    arguments: [
+      "nomad-rolling-wipe", "nats-rolling-wipe", "etcd-restore", "etcd-force-new-cluster",
+      "nacos-standalone-recreated",
+    ])
   func anOrderlyRecoveryEndangersNothing(folder: String) throws {
     #expect(try !run("check --json", in: "DisasterRecoveries/\(folder)").output.contains("dataAtRisk"))
     #expect(try !run(in: "DisasterRecoveries/\(folder)").words.contains("split"))
   }
 
-  @Test(arguments: [("etcd-wiped-majority-outvotes", "fir* oak*", "oak"), ("etcd-wipe-two", "n1* n2*", "n1")])
+  @Test(
+    arguments: TestScale.sample([
+      ("etcd-wiped-majority-outvotes", "fir* oak*", "oak"), ("etcd-wipe-two", "n1* n2*", "n1"),
+    ]))
   func aMemberWithoutALogIsNoHolder(folder: String, logs: String, holder: String) throws {
     let command = "cd Tests/Fixtures/Diagnosis/DisasterRecoveries/\(folder) && raft-trace check \(logs)"
     let report = try Sandbox().run(command).words
     #expect(report.contains("First: Copy the data directory of \(holder)."), "\(report)")
   }
 
-  @Test func anUndecidedLossIsRepairedOnlyIfConfirmed() throws {
+  @Test(.long) func anUndecidedLossIsRepairedOnlyIfConfirmed() throws {
     let markdown = try run(
       "check --output-format markdown", in: "DisasterRecoveries/etcd-third-not-restarted")
     expect(
@@ -105,7 +111,7 @@ struct DataRiskScreenTests {
     #expect(!report.contains("Data at risk"))
   }
 
-  @Test func aSplitNamesTheForcedStartAndNoSymptomOfIt() throws {
+  @Test(.long) func aSplitNamesTheForcedStartAndNoSymptomOfIt() throws {
     let report = try run(in: "DisasterRecoveries/etcd-force-after-shutdown").words
     expect(
       [
@@ -116,20 +122,20 @@ struct DataRiskScreenTests {
     #expect(!report.contains(/n1 (is )?down/), "\(report)")
   }
 
-  @Test func aForcedStartWarnsOfTheMembersThatMayStillRun() throws {
+  @Test(.long) func aForcedStartWarnsOfTheMembersThatMayStillRun() throws {
     let report = try run(in: "DisasterRecoveries/etcd-force-just-now").words
     #expect(report.hasPrefix("CONFORMS – the cluster may be split"))
     #expect(report.contains("If n2 and n3 still run, the cluster is split: back up both sides first."))
   }
 
-  @Test func theFirstLineSaysThatTheClusterIsDown() throws {
+  @Test(.long) func theFirstLineSaysThatTheClusterIsDown() throws {
     #expect(
       try firstLine(in: "MisleadingLogs/first-line-hides-the-outage")
         == "CONFORMS – the cluster is probably down; no safety violation in elections")
     #expect(try !firstLine(in: "MisleadingLogs/fault-ends-at-its-last-error").contains("the cluster"))
   }
 
-  @Test func aFaultLastsUntilItsServerHasALeader() throws {
+  @Test(.long) func aFaultLastsUntilItsServerHasALeader() throws {
     let report = try run(in: "MisleadingLogs/fault-ends-at-its-last-error").words
     #expect(report.contains("ash had no leader for about 12 s."))
     #expect(!report.contains("no incident in their last"))
@@ -143,7 +149,10 @@ struct DataRiskScreenTests {
     #expect(!report.contains("The log of east is missing"))
   }
 
-  @Test(arguments: ["MisleadingLogs/failed-start-told-as-over", "DisasterRecoveries/consul-bad-peers-file"])
+  @Test(
+    arguments: TestScale.sample([
+      "MisleadingLogs/failed-start-told-as-over", "DisasterRecoveries/consul-bad-peers-file",
+    ]))
   func aFailedStartLastsUntilTheNextStart(folder: String) throws {
     let report = try run(in: folder).words
     #expect(report.contains("is down, because it could not apply its recovery file"), "\(report)")
@@ -151,7 +160,7 @@ struct DataRiskScreenTests {
     #expect(!report.contains("replaced the membership"))
   }
 
-  @Test func aRecoveryWithoutALeaderIsNoAllClear() throws {
+  @Test(.long) func aRecoveryWithoutALeaderIsNoAllClear() throws {
     #expect(try run(in: "DisasterRecoveries/vault-bad-peers-file").words.contains("UNKNOWN"))
   }
 

@@ -24,10 +24,10 @@ struct RuleNameTests {
 
   @Test(
     "Text has the name of the property",
-    arguments: [
+    arguments: TestScale.sample([
       "check --details", "check --details --layer conformance", "check --output-format markdown",
       "check --each", "minimize --only LogMatching",
-    ])
+    ]))
   func text(command: String) throws {
     let outcome = try run(command)
     let text = outcome.output + outcome.errors
@@ -45,14 +45,14 @@ struct RuleNameTests {
     #expect(try run("check --json").output.contains(#""name": "commitNeedsQuorum""#))
   }
 
-  @Test("--allow takes both spellings", arguments: spellings)
+  @Test("--allow takes both spellings", arguments: TestScale.sample(spellings))
   func allow(name: String) throws {
     let outcome = try run("check --allow \(name)")
     #expect(outcome.status == 0)
     #expect(outcome.output.contains("Allowed: CommitQuorum (once"), "\(outcome)")
   }
 
-  @Test("--only takes both spellings", arguments: spellings)
+  @Test("--only takes both spellings", arguments: TestScale.sample(spellings))
   func only(name: String) throws {
     let outcome = try run("check --only \(name)")
     #expect(outcome.status == 1)

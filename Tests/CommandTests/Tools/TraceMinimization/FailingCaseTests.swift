@@ -42,7 +42,7 @@ struct FailingCaseTests {
     #expect(failing.list("when").map { $0["says"]?.text } == ["it receives \(request) from p2"])
   }
 
-  @Test("A rejection that cannot explain a commit is no input")
+  @Test("A rejection that cannot explain a commit is no input", .long)
   func irrelevantRejection() throws {
     let file = "\(Self.folder)/rejection-before-old-commit.ndjson.gz"
     let inputs = try #require(try failingCase(of: file, in: Sandbox())).list("when")

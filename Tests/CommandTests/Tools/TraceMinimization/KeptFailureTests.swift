@@ -9,7 +9,7 @@ struct KeptFailureTests {
   private func wrongLines(_ report: String) -> [Substring] { report.matches(of: /\n> (\S+)/).map(\.1) }
 
   @Test(
-    "check names the same wrong step and the damage, and a second run changes nothing",
+    "check names the same wrong step and the damage, and a second run changes nothing", .long,
     arguments: TestScale.sample([
       "samples/figure-8", idleRun, "\(folder)/lost-entry.jsonl", "\(folder)/drops-stored-entry.ndjson",
     ]))

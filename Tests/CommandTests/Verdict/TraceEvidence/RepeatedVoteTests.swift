@@ -30,7 +30,7 @@ struct RepeatedVoteTests {
     return try JSONValue(sandbox.run("raft-trace check --json \(options) states.jsonl").output)
   }
 
-  @Test(arguments: ["", promises], 0...2)
+  @Test(arguments: TestScale.sample(["", promises]), 0...2)
   func `A restart only loads the vote that was given again`(options: String, restarts: Int) throws {
     let lines = [Self.secondVote] + Self.election + Array(repeating: Self.restart, count: restarts)
     #expect(try check(lines, options)["verdict"] == .string("conforms"))

@@ -7,10 +7,10 @@ struct BehaviorMarkTests {
 
   @Test(
     "The sender of a wrong message is blamed, and not the server that obeys it",
-    arguments: [
+    arguments: TestScale.sample([
       ("deposed-leader-calls.json.gz", "– Node#0 ", "> 23 SubmitCommand › AppendEntries"),
       ("candidate-overstates-its-log.out.gz", "– n3", "> 72 Timeout"),
-    ])
+    ]))
   func sender(file: String, subject: String, mark: String) throws {
     let report = try Sandbox().run("raft-trace check '\(Self.folder)/\(file)'").words
     #expect(report.contains(subject), "\(report)")

@@ -15,7 +15,7 @@ struct ChangeOnlyTraceTests {
     }
   }
 
-  @Test(arguments: ["convert", "minimize"])
+  @Test(arguments: TestScale.sample(["convert", "minimize"]))
   func aWrittenFileKeepsTheVerdictAndItsAssumption(command: String) throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace \(command) \(Self.twoEntries) -o out.ndjson")

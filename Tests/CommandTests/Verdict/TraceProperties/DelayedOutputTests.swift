@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Late output does not make a correct run look wrong")
 struct DelayedOutputTests {
-  @Test func noneViolatesAndAtMostOneInAHundredIsInconclusive() throws {
+  @Test(.long) func noneViolatesAndAtMostOneInAHundredIsInconclusive() throws {
     var reorderedCount = 0
     var inconclusive: [String] = []
     for seed in TestScale.seeds(quick: 1, full: 150) {

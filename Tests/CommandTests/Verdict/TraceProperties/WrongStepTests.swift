@@ -19,7 +19,7 @@ struct WrongStepTests {
         ("only-last-indices-are-stated", "> trace.ndjson:7 "),
         ("election-precedes-its-vote", "votes for m1 in term 3. 09:10:05.200 m1.log:4 m1 becomes leader"),
         ("model-marks-the-leader-for-its-follower", "Peer#2 accepted an entry from a deposed leader"),
-      ], quick: 3))
+      ]))
   func theGuiltyStepIsMarked(folder: String, mark: String) throws {
     let report = try run("check *", in: folder)
     #expect(report.hasPrefix("VIOLATES") && report.contains(mark), "\(report)")
@@ -31,7 +31,7 @@ struct WrongStepTests {
     #expect(report.hasPrefix("VIOLATES ElectionSafety") && !report.contains("restart"), "\(report)")
   }
 
-  @Test func aSuspicionNamesTheCommandThatDecidesIt() throws {
+  @Test(.long) func aSuspicionNamesTheCommandThatDecidesIt() throws {
     let folder = "printed-commit-on-one-server"
     let command = "check --every-step states.jsonl"
     let report = try run("check states.jsonl", in: folder)
@@ -83,7 +83,7 @@ struct WrongStepTests {
         "conflict-is-removed-in-rounds", "last-vote-outlives-its-term", "leader-is-kept-in-the-vote-field",
         "restart-loses-a-spare-copy", "vote-is-cleared-once-the-leader-is-known", "vote-names-an-address",
         "leader-restarts-without-an-unwritten-entry",
-      ], quick: 2))
+      ]))
   func aSafeHabitIsNoViolationEvenIfAllIsDeclared(name: String) throws {
     for options in ["", "--complete --voters 3"] {
       let report = try run("check \(options) \(name).jsonl", in: "Safe")
@@ -98,9 +98,10 @@ struct WrongStepTests {
     #expect(report.contains("all 5 servers are voters: raft-trace check --every-step "), "\(report)")
   }
 
-  @Test(arguments: [
-    "line-order-is-not-causal", "members-change-without-a-declaration",
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      "line-order-is-not-causal", "members-change-without-a-declaration",
+    ]))
   func assumedVotersAndOrderProveNothing(name: String) throws {
     #expect(try run("check \(name).jsonl", in: "Safe").hasPrefix("INCONCLUSIVE – n1 probably"))
   }

@@ -5,7 +5,8 @@ import Testing
 struct UsageErrorTests {
   private static let trace = "samples/vote-forgotten/trace.ndjson"
 
-  @Test("--verbose suggests --details", arguments: ["check --verbose", "check -v", "--verbose"])
+  @Test(
+    "--verbose suggests --details", arguments: TestScale.sample(["check --verbose", "check -v", "--verbose"]))
   func verbose(words: String) throws {
     let outcome = try Sandbox().run("raft-trace \(words) \(Self.trace)")
     #expect(outcome.status == 64)
@@ -29,7 +30,9 @@ struct UsageErrorTests {
     #expect(try sandbox.run("raft-trace render \(Self.trace) out.svg").errors.contains("use '-o out.svg'"))
   }
 
-  @Test("Other inputs do not suggest -o", arguments: ["missing.log", "pasted.md", "missing.svg -o x.svg"])
+  @Test(
+    "Other inputs do not suggest -o",
+    arguments: TestScale.sample(["missing.log", "pasted.md", "missing.svg -o x.svg"]))
   func realInput(words: String) throws {
     let outcome = try Sandbox().run("echo notes > pasted.md; raft-trace render \(Self.trace) \(words)")
     #expect(!outcome.errors.contains("use '-o"), "\(outcome)")

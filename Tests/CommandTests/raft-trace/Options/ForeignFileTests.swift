@@ -27,18 +27,20 @@ struct ForeignFileTests {
     #expect(try sandbox.run("\(command) --force").status == 0)
   }
 
-  @Test(arguments: [
-    ("convert \(trace) -o", "mine"),
-    ("minimize \(trace) -o", "mine"),
-    ("render \(trace) -o", "mine.svg"),
-    ("view \(trace) --no-open -o", "mine.html"),
-    ("diff \(trace) \(trace) -o", "mine.html"),
-    ("stats \(trace) --timeline", "mine.svg"),
-    ("simulate -o", "mine"),
-    ("hunt -o", "mine"),
-    ("explore -o", "mine"),
-    ("explore --graph", "mine.svg"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("convert \(trace) -o", "mine"),
+        ("minimize \(trace) -o", "mine"),
+        ("render \(trace) -o", "mine.svg"),
+        ("view \(trace) --no-open -o", "mine.html"),
+        ("diff \(trace) \(trace) -o", "mine.html"),
+        ("stats \(trace) --timeline", "mine.svg"),
+        ("simulate -o", "mine"),
+        ("hunt -o", "mine"),
+        ("explore -o", "mine"),
+        ("explore --graph", "mine.svg"),
+      ], quick: 2))
   func everyCommandRefuses(command: String, file: String) throws {
     let sandbox = try Sandbox()
     try sandbox.write("S1 rules era 2\n", to: file)

@@ -92,7 +92,7 @@ struct StampTests {
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 
-  @Test(arguments: TestScale.sample(outputs, quick: 2))
+  @Test(arguments: TestScale.sample(outputs))
   func `An output replaces no file of another program`(output: Output) throws {
     let sandbox = try Sandbox()
     let ending = output.file.drop { $0 != "." }
@@ -109,7 +109,7 @@ struct StampTests {
     try Self.requireRefusal(by: Output("convert \(Self.trace) -o", "x"), of: "mine", in: sandbox)
   }
 
-  @Test(arguments: TestScale.sample(outputs, quick: 3))
+  @Test(arguments: TestScale.sample(outputs))
   func `An output names raft-trace, and replaces an empty file, itself and a released output`(output: Output)
     throws
   {
@@ -140,7 +140,7 @@ struct StampTests {
       [".ndjson", ".itf.json", ".mmd"].contains { name.hasSuffix($0) }
     }
 
-  @Test(arguments: TestScale.sample(releasedOutputs, quick: 6))
+  @Test(arguments: TestScale.sample(releasedOutputs, quick: 2))
   func `An output of a release is replaced, unless it is a PNG or PDF file`(name: String) throws {
     let sandbox = try Sandbox()
     try #require(try sandbox.run("gzip -dcf \(Self.released)/\(name) > old").status == 0)

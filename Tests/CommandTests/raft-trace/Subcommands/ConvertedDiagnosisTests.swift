@@ -26,7 +26,7 @@ struct ConvertedDiagnosisTests {
     }
   }
 
-  @Test func aFullQuotaSurvivesTwoConversions() throws {
+  @Test(.long) func aFullQuotaSurvivesTwoConversions() throws {
     let sandbox = try Sandbox()
     let trace = try sandbox.run(
       "raft-trace convert --redact \(Self.quota)/* | raft-trace convert - | tee t.ndjson"
@@ -48,7 +48,7 @@ struct ConvertedDiagnosisTests {
     #expect(!outcome.output.contains("safe"), "\(outcome.output)")
   }
 
-  @Test func aTraceWithoutItsErrorsAsksForTheLogs() throws {
+  @Test(.long) func aTraceWithoutItsErrorsAsksForTheLogs() throws {
     let older = #"grep -Ev '"directive":"(log|error|version)"'"#
     let outcome = try Sandbox().run(
       "raft-trace convert \(Self.quota)/* | \(older) | raft-trace check --fail-on outage -")
@@ -58,7 +58,7 @@ struct ConvertedDiagnosisTests {
       "\(outcome.output)")
   }
 
-  @Test(arguments: TestScale.sample(["check", "stats"]))
+  @Test(.long, arguments: TestScale.sample(["check", "stats"]))
   func aTraceWithoutItsErrorsKeepsItsStateInJSON(command: String) throws {
     let sandbox = try Sandbox()
     let conversion = "raft-trace convert samples/etcd-leader-killed/*.log"

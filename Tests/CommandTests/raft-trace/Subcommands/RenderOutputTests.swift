@@ -15,7 +15,7 @@ struct RenderOutputTests {
         ("dot", "digraph mine { a -> b }\n"),
         ("svg", "<?xml version=\"1.0\"?>\n<svg><!-- Title: raft_trace --><svg/></svg>\n"),
         ("html", "<!DOCTYPE html>\n<title>Notes on raft-trace</title>\n"),
-      ], quick: 2))
+      ]))
   func aUsersFileNeedsForce(format: String, text: String) throws {
     let sandbox = try Sandbox()
     let command = "\(Self.render) --output-format \(format) -o mine"
@@ -25,7 +25,7 @@ struct RenderOutputTests {
     #expect(try sandbox.run("\(command) --force && \(command)").status == 0)
   }
 
-  @Test(arguments: ["ddd2453", "4988ad6e", "bfdabb8e", "e6ed84f4", "818a40e2", "30d543e9"])
+  @Test(arguments: TestScale.sample(["ddd2453", "4988ad6e", "bfdabb8e", "e6ed84f4", "818a40e2", "30d543e9"]))
   func aDiagramOfAnEarlierReleaseIsReplaced(commit: String) throws {
     let outcome = try Sandbox().run(
       "cat Tests/Fixtures/Released/diagram-\(commit).mmd > x.mmd && \(Self.render) -o x.mmd")
@@ -40,7 +40,7 @@ struct RenderOutputTests {
         (">> notes.md", "raft-trace.svg", "<?xml"), ("-o empty.md", "empty.md", "```mermaid"),
         ("-o /dev/stdout | cat > piped", "piped", "<?xml"),
         ("--output-format md -o /dev/stdout >> notes.md", "notes.md", "notes\n```mermaid"),
-      ], quick: 2))
+      ]))
   func destination(ending: String, file: String, start: String) throws {
     let sandbox = try Sandbox()
     let outcome = try sandbox.run("echo notes > notes.md; touch empty.md; \(Self.render) \(ending)")

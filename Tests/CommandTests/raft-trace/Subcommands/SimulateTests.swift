@@ -33,7 +33,7 @@ struct SimulateTests {
     #expect(try #require(commits.max()) > 16)
   }
 
-  @Test("A counterexample can be piped into render", arguments: ["explore", "hunt"])
+  @Test("A counterexample can be piped into render", arguments: TestScale.sample(["explore", "hunt"]))
   func pipe(_ command: String) throws {
     let sandbox = try Sandbox()
     let found = try sandbox.run("raft-trace \(command) --mutation vote-twice -o - > piped.ndjson")

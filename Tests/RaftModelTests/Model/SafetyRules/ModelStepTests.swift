@@ -58,7 +58,7 @@ struct ModelStepTests {
     #expect(seen.contains(.snapshotInstalled))
   }
 
-  @Test("A mutant takes a step that its rule contradicts", arguments: mutants)
+  @Test("A mutant takes a step that its rule contradicts", arguments: TestScale.sample(mutants, quick: 8))
   func mutant(name: String, clause: Clause) throws {
     var model = try #require(MutationCatalogue.named(name)?.model)
     model.bounds.restartMaximum = 100

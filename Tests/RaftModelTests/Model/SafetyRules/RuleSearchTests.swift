@@ -19,7 +19,7 @@ struct RuleSearchTests {
       (SearchBounds(terms: 5, entries: 2, .termByTerm), 55_227),
     ])
 
-  @Test("No run of supported steps does damage", arguments: searches)
+  @Test("No run of supported steps does damage", .long, arguments: searches)
   func allRules(bounds: SearchBounds, stateCount: Int) {
     let search = RuleSearch(within: bounds)
     #expect(search.damage == nil, "\(search.counterexample)")

@@ -32,22 +32,23 @@ struct MixedFileTests {
 
   @Test(
     "Other sections and formats add no claim, before the server's lines or after them",
-    arguments: [
-      (["==> app [9d41be] <==", "panic: out of memory"], ["==> etcd [5b1e07] <=="]),
-      (["* ==> dmesg <==", "[  +0.1] ERROR: read-only file system"], ["* ==> etcd [5b1e07] <=="]),
-      (["==> web.log <==", "2031-03-04 10:00:01 FATAL too many open files"], ["==> db.log <=="]),
-      (
-        ["==== START logs for container web of pod a/web-1 ====", "fatal error: out of memory"],
-        ["==== START logs for container store of pod a/store-1 ===="]
-      ),
-      (["INFO[0001] Building the cluster", "FATA[0395] too many open files"], []),
-      ([dns, "F0304 10:00:01.300000       1 main.go:9] too many open files"], []),
-      (["2031/03/04 10:00:02 [crit] 7#7: accept4() failed (24: Too many open files)"], []),
-      (["2031-03-04 10:00:02.123 UTC [7] FATAL:  out of memory"], []),
-      (["2031-03-04 10:00:02,123 ERROR backup failed", "java.io.IOException: Too many open files"], []),
-      ([#"{"severity":"FATAL","text":"too many open files"}"#], []),
-      (["| ssh | -- sudo iptables -F | minikube |", "| grade | F | 12 |"], []),
-    ] as [([String], [String])])
+    arguments: TestScale.sample(
+      [
+        (["==> app [9d41be] <==", "panic: out of memory"], ["==> etcd [5b1e07] <=="]),
+        (["* ==> dmesg <==", "[  +0.1] ERROR: read-only file system"], ["* ==> etcd [5b1e07] <=="]),
+        (["==> web.log <==", "2031-03-04 10:00:01 FATAL too many open files"], ["==> db.log <=="]),
+        (
+          ["==== START logs for container web of pod a/web-1 ====", "fatal error: out of memory"],
+          ["==== START logs for container store of pod a/store-1 ===="]
+        ),
+        (["INFO[0001] Building the cluster", "FATA[0395] too many open files"], []),
+        ([dns, "F0304 10:00:01.300000       1 main.go:9] too many open files"], []),
+        (["2031/03/04 10:00:02 [crit] 7#7: accept4() failed (24: Too many open files)"], []),
+        (["2031-03-04 10:00:02.123 UTC [7] FATAL:  out of memory"], []),
+        (["2031-03-04 10:00:02,123 ERROR backup failed", "java.io.IOException: Too many open files"], []),
+        ([#"{"severity":"FATAL","text":"too many open files"}"#], []),
+        (["| ssh | -- sudo iptables -F | minikube |", "| grade | F | 12 |"], []),
+      ] as [([String], [String])], quick: 2))
   func sections(other: [String], heading: [String]) throws {
     let alone = try File(lines: Self.etcd).claims()
     #expect(alone.contains { $0.contains("DiskFull") })
@@ -57,7 +58,7 @@ struct MixedFileTests {
 
   @Test(
     "Plain text counts only where it may have ended the process",
-    arguments: ["Error: open db: too many open files", "FATAL: too many open files"])
+    arguments: TestScale.sample(["Error: open db: too many open files", "FATAL: too many open files"]))
   func plainText(_ line: String) throws {
     let alone = try File(lines: Self.etcd).claims()
     #expect(try File(lines: [Self.etcd[0], Self.etcd[1], line, Self.etcd[2]]).claims() == alone)
@@ -96,7 +97,7 @@ struct MixedFileTests {
         "systemd[1]: etcd.service: Control process exited, code=exited, status=1/FAILURE",
         "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.",
         "systemd[1]: Stopped etcd backup.", "systemd[1]: Stopped etcd.socket.",
-      ], quick: 2))
+      ]))
   func otherUnits(_ line: String) throws {
     #expect(try Self.healthy.then { $0.journal(3, at: 10, line) }.claims() == Self.healthy.claims())
   }

@@ -292,7 +292,7 @@ import TraceFormat
       nearly: withoutMajority(healthy, lost: [1])),
   ]
 
-  @Test(arguments: TestScale.sample(examples, quick: 8)) func aRuleFiresOnlyWithAllItsPremises(
+  @Test(arguments: TestScale.sample(examples)) func aRuleFiresOnlyWithAllItsPremises(
     _ example: Example
   ) throws {
     let claims = try example.fires.claims()
@@ -348,7 +348,7 @@ import TraceFormat
     #expect(result.diagnosis.leadingIncident?.cause?.name != "ShutDown")
   }
 
-  @Test func theLimitOnMemoryInventsNoLongOutage() throws {
+  @Test(.long) func theLimitOnMemoryInventsNoLongOutage() throws {
     let cluster = Self.healthy.then {
       for round in 1...300 {
         $0.fail([1], toReach: [3], during: round * 60...round * 60 + 1, Self.refused)

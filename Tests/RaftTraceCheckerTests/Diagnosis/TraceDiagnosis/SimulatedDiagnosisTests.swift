@@ -24,7 +24,7 @@ struct SimulatedDiagnosisTests {
     #expect(try warnings(TimedCluster(servers: servers, duration: 1500, seed: seed)) == [])
   }
 
-  @Test(arguments: [TimedCluster.Fault.killLeader, .stopLeader, .killFollower])
+  @Test(arguments: TestScale.sample([TimedCluster.Fault.killLeader, .stopLeader, .killFollower]))
   func oneFailoverRaisesNoWarning(fault: TimedCluster.Fault) throws {
     #expect(try warnings(TimedCluster(duration: 2500, faults: [700: fault], seed: 4)) == [])
   }
@@ -42,7 +42,7 @@ struct SimulatedDiagnosisTests {
         (TimedCluster.Bug.timeoutsNotRandomized, EarlyWarningName.timeoutsNotRandomized),
         (.timerNotReset, .timerNotReset),
         (.commitNeverAdvances, .commitStalled), (.nextIndexNeverLowered, .followerStuck),
-      ], quick: 2), UInt64(1)...2)
+      ]), UInt64(1)...2)
   func aLivenessBugIsTheFirstWarning(bug: (TimedCluster.Bug, EarlyWarningName), seed: UInt64) throws {
     // A follower misses entries, and the next leader starts at the end of its own log.
     let faults: [Int: TimedCluster.Fault] =
@@ -53,7 +53,7 @@ struct SimulatedDiagnosisTests {
       ).first == bug.1)
   }
 
-  @Test func theSameFaultsWithoutTheBugLeaveNoFollowerStuck() throws {
+  @Test(.long) func theSameFaultsWithoutTheBugLeaveNoFollowerStuck() throws {
     let run = TimedCluster(
       servers: 5, duration: 4000, faults: [500: .killFollower, 1000: .stopLeader], seed: 1)
     #expect(try !warnings(run).contains(.followerStuck))
@@ -83,7 +83,7 @@ struct SimulatedDiagnosisTests {
     }
   }
 
-  @Test func aWindowNarrowsTheLeadersAndWarnings() throws {
+  @Test(.long) func aWindowNarrowsTheLeadersAndWarnings() throws {
     let run = TimedCluster(duration: 4200, faults: [600: .killLeader, 2800: .killLeader], seed: 1)
     let whole = try check(run).diagnosis
     #expect(whole.warnings.map(\.name) == [.leaderCrashes])

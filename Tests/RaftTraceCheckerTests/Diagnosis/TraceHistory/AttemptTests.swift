@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import RaftTraceChecker
 import Testing
 import TraceFormat
@@ -22,7 +23,7 @@ struct AttemptTests {
     }
   }
 
-  @Test func aStopAndTheFailedStartsAfterItAreOneFault() throws {
+  @Test(.long) func aStopAndTheFailedStartsAfterItAreOneFault() throws {
     #expect(try incidents(Self.looping) == ["AddressInUse ongoing 4"])
   }
 
@@ -64,7 +65,7 @@ struct AttemptTests {
       try incidents(Self.healthy.then { $0.log(3, at: 60, Self.denied) }) == ["FilePermission ongoing 0"])
   }
 
-  @Test func everyStartOfALongAndFastLoopIsCounted() throws {
+  @Test(.long) func everyStartOfALongAndFastLoopIsCounted() throws {
     let fast = Self.stopped.then {
       $0.failToStart(3, at: (0..<700).map { 61 + Double($0) / 10 }, Self.portInUse)
     }

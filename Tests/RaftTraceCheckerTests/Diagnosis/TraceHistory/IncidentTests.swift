@@ -33,7 +33,7 @@ import TraceFormat
   }
 
   /// n2 turned from n3 to n1 as n3 was elected again, and followed n3 after a restart without naming it.
-  @Test func aRestartedFollowerMayFollowAnEarlierLeader() throws {
+  @Test(.long) func aRestartedFollowerMayFollowAnEarlierLeader() throws {
     let run = try Incident("nomad-leader-returns")
     let history = try run.history()
     #expect(run.leaders(history) == ["n3", "n1", "n3"])
@@ -63,7 +63,10 @@ import TraceFormat
     #expect(!run.warnings.isEmpty)
   }
 
-  @Test(arguments: [("nomad-wrong-port", "n1"), ("nomad-server-removed", "n3"), ("vault-initialized", "n1")])
+  @Test(
+    arguments: TestScale.sample([
+      ("nomad-wrong-port", "n1"), ("nomad-server-removed", "n3"), ("vault-initialized", "n1"),
+    ]))
   func aLeaderThatStaysHasNoEnd(name: String, leader: String) throws {
     let run = try Incident(name)
     let history = try run.history()
@@ -137,7 +140,10 @@ import TraceFormat
   }
 
   /// The paused servers log nothing while the others hold elections.
-  @Test(arguments: [("etcd-follower-paused", "default", "n3"), ("nats-leader-paused", "_meta_", "n1")])
+  @Test(
+    arguments: TestScale.sample([
+      ("etcd-follower-paused", "default", "n3"), ("nats-leader-paused", "_meta_", "n1"),
+    ]))
   func aServerThatMissesAnElectionIsNotKnownToBeUp(name: String, group: String, paused: String) throws {
     let run = try Incident(name)
     let state = try run.history(group).servers.first { run.name($0.id) == paused }?.state
@@ -145,7 +151,7 @@ import TraceFormat
   }
 
   /// The Raft library of etcd 3.4 logs whole seconds, and the transfer took 0.1 s.
-  @Test func aRequestToStopDatesTheTransferThatItCauses() throws {
+  @Test(.long) func aRequestToStopDatesTheTransferThatItCauses() throws {
     #expect(try #require(Incident("etcd-whole-seconds").history().outages.last).bounds(0.1, slack: 1))
   }
 

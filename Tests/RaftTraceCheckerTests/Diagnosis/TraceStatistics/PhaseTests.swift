@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import RaftTraceChecker
 import Testing
 import TraceFormat
@@ -37,7 +38,7 @@ struct PhaseTests {
     phases.last { $0.during.begin <= phases[0].during.begin + .seconds(seconds) }?.state
   }
 
-  @Test func theLastPhaseFollowsTheFaultsThatAreOpen() throws {
+  @Test(.long) func theLastPhaseFollowsTheFaultsThatAreOpen() throws {
     let clusters = [Self.healthy, Self.followerDown, Self.majorityDown, Self.recovered]
     #expect(try clusters.map { try phases($0).last?.state } == [.noFault, .degraded, .outage, .noFault])
   }

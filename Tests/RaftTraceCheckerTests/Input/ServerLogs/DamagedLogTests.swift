@@ -54,7 +54,9 @@ struct DamagedLogTests {
     #expect(try proof(lines) == (needed == 2 ? [[1, 2], [2]] : nil))
   }
 
-  @Test("A term that a terminal has split or cut proves nothing", arguments: TestScale.sample([true, false]))
+  @Test(
+    "A term that a terminal has split or cut proves nothing", .long,
+    arguments: TestScale.sample([true, false]))
   func terminal(wraps: Bool) throws {
     let lines =
       hashicorp(start)

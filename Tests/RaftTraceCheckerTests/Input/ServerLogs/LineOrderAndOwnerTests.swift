@@ -124,7 +124,7 @@ struct LineOrderAndOwnerTests {
     #expect(result.report.orderDoubts.map { "\($0.cause) \($0.position.line)" } == ["timeGoesBack 4"])
   }
 
-  @Test(arguments: [2, 70])
+  @Test(arguments: TestScale.sample([2, 70]))
   func `A proof across a backward step is withheld, however many steps came before`(steps: Int) throws {
     let others = (0..<4 * steps).map { i in
       "2031-03-07 \(i % 4 < 2 ? 12 : 10):00:1\(i % 2).\(100_000 + i) I | raft: a1 became follower at term \(i + 2)"

@@ -45,7 +45,7 @@ struct RealClusterVerdictTests {
     }
   }
 
-  @Test("A wiped server elects a leader without committed entries")
+  @Test("A wiped server elects a leader without committed entries", .long)
   func lostCommits() throws {
     let files = RealCluster("etcd-3.4/s8b-wipe-one-loses-commits").logs
     let report = try check(files)
@@ -90,7 +90,7 @@ struct RealClusterVerdictTests {
     #expect(report.violated.contains(.committedNeverOverwritten))
   }
 
-  @Test("NATS from a restored backup: two snapshots of one stream that no one log has")
+  @Test("NATS from a restored backup: two snapshots of one stream that no one log has", .long)
   func divergedStream() throws {
     #expect(
       try check(RealCluster("nats-2.15/s8c-restored-backup-loses-commits").logs).violated == [
@@ -98,7 +98,7 @@ struct RealClusterVerdictTests {
       ])
   }
 
-  @Test("PySyncObj without a journal: two values at one index, and applied entries truncated")
+  @Test("PySyncObj without a journal: two values at one index, and applied entries truncated", .long)
   func noJournal() throws {
     let report = try check(RealCluster("pysyncobj/s8-default-no-journal").logs)
     #expect(report.violated.contains(.stateMachineSafety))

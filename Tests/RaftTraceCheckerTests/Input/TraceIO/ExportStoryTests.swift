@@ -18,7 +18,7 @@ import TraceFormat
     return try ScratchFolder([StoredFile("export.csv", text: text)])
   }
 
-  @Test(arguments: InputSample.Kind.allCases)
+  @Test(arguments: TestScale.sample(InputSample.Kind.allCases))
   func `An export with the newest line first has the same story`(kind: InputSample.Kind) throws {
     func story(_ rows: [String]) throws -> [String] {
       let folder = try Self.export(rows)
@@ -31,7 +31,7 @@ import TraceFormat
     #expect(try story(rows.reversed()) == story(rows))
   }
 
-  @Test func `Minimization counts a server once, whatever its names`() throws {
+  @Test(.long) func `Minimization counts a server once, whatever its names`() throws {
     let folder = try Self.export(Self.rows(.hashicorp))
     defer { withExtendedLifetime(folder) {} }
     let symbols = TraceSymbols()

@@ -28,7 +28,7 @@ struct InputFormTests {
     #expect(outcome == expected, "\(sample) as \(forms)")
   }
 
-  @Test(arguments: InputSample.all.indices)
+  @Test(arguments: TestScale.sample(InputSample.all.indices, quick: 2))
   func `A clean sample has its known verdict`(number: Int) throws {
     let sample = InputSample.all[number]
     let outcome = try #require(Self.clean[number])
@@ -37,7 +37,7 @@ struct InputFormTests {
     #expect(sample.violates ? outcome.violations.allSatisfy { $0.count > 1 } : outcome.warnings.isEmpty)
   }
 
-  @Test(arguments: TestScale.sample(InputForm.all, quick: 1))
+  @Test(.long, arguments: TestScale.sample(InputForm.all, quick: 1))
   func `One form`(form: InputForm) throws {
     let samples = InputSample.all.indices.filter { form.kinds.contains(InputSample.all[$0].kind) }
     // To keep the test short, the forms take turns with the healthy samples.

@@ -56,7 +56,7 @@ struct RearrangedLogTests {
     #expect(try sample.check(isComplete: isComplete).verdict != .violates, "\(sample)")
   }
 
-  @Test func `A repeated line before a start belongs to the new process`() throws {
+  @Test(.long) func `A repeated line before a start belongs to the new process`() throws {
     let run = try #require(RearrangedSample.Run.all.first { $0.description.hasSuffix("/etcd-wipe-all") })
     let sources = try RearrangedSample(unchanged: run).files.map { file in
       let lines = String(decoding: file.bytes, as: UTF8.self).split(separator: "\n")

@@ -60,7 +60,7 @@ import TraceFormat
     #expect(exploration.broken.isEmpty)
   }
 
-  @Test func threadsChangeNothing() {
+  @Test(.long) func threadsChangeNothing() {
     let model = Self.model(terms: 2, messages: 3)
     var explorer = Explorer(model)
     let alone = explorer.run()

@@ -13,7 +13,7 @@ struct SimulatorTests {
     #expect(try SimulatedRun(features, seed: 2).written() != run.written())
   }
 
-  @Test("No invariant is violated", arguments: TestScale.sample(Features.all, quick: 3))
+  @Test("No invariant is violated", arguments: TestScale.sample(Features.all))
   func invariants(_ features: Features) {
     for seed in UInt64(1)...4 {
       var options = SimulationOptions()

@@ -19,7 +19,7 @@ import TraceFormat
     (ElectsByUnion(), ["LeaderHasQuorum", "JointRules"]),
   ]
 
-  @Test(arguments: TestScale.sample(strangers.indices, quick: 2))
+  @Test(arguments: TestScale.sample(strangers.indices))
   func isFound(_ k: Int) throws {
     let (rules, invariants) = Self.strangers[k]
     var hunt = Hunt(RaftModel(rules: rules, serverCount: 4, memberCount: 3))
@@ -30,7 +30,7 @@ import TraceFormat
   }
 
   /// Rules that name a server make states differ that are taken for the same; the hunt shortens its find nevertheless.
-  @Test func rulesThatNameServersAreFoundToo() throws {
+  @Test(.long) func rulesThatNameServersAreFoundToo() throws {
     var isUnrepeatable = false
     for name in 0..<3 {
       let model = RaftModel(rules: CommitsAlone(server: ServerID(UInt32(name))), serverCount: 3)

@@ -7,7 +7,8 @@ import TraceFormat
 
 @Suite("Events in few words")
 struct ServerHistoryTests {
-  @Test("are restored unchanged, except for clocks", arguments: EventName.allCases)
+  @Test(
+    "are restored unchanged, except for clocks", arguments: TestScale.sample(EventName.allCases, quick: 11))
   func roundTrip(name: EventName) {
     let symbols = TraceSymbols()
     var generator = EventGenerator(seed: 7, symbols: symbols)

@@ -14,7 +14,7 @@ struct FailingCaseTests {
     var failingCount = 0
   }
 
-  @Test("The shortest run of each bug", arguments: RecordedRun.Form.allCases)
+  @Test("The shortest run of each bug", arguments: TestScale.sample(RecordedRun.Form.allCases))
   func shortestRuns(form: RecordedRun.Form) throws {
     var tally = Tally()
     for mutation in MutationCatalogue.all {
@@ -25,7 +25,7 @@ struct FailingCaseTests {
     expectMostBugsFail(tally, form)
   }
 
-  @Test("Random runs of each bug", arguments: RecordedRun.Form.allCases, TestScale.seeds(full: 6))
+  @Test("Random runs of each bug", .long, arguments: RecordedRun.Form.allCases, TestScale.seeds(full: 6))
   func randomRuns(form: RecordedRun.Form, seed: UInt64) {
     var tally = Tally()
     for mutation in TestScale.sample(MutationCatalogue.all, quick: 12) {

@@ -117,7 +117,7 @@ struct FaithfulnessTests {
 
   @Test(
     "A result is 1-minimal only if the search was allowed to verify it",
-    arguments: [Minimizer.Approach.rerun, .evidence])
+    arguments: TestScale.sample([Minimizer.Approach.rerun, .evidence]))
   func verification(_ approach: Minimizer.Approach) throws {
     let run = try #require(Self.run(VoteTwice.model, seed: 1))
     var minimizer = Minimizer(run.trace, symbols: run.symbols, target: ViolationTarget.all(of: run.report)[0])

@@ -10,7 +10,7 @@ struct KeptFaultTests {
 
   private static var mutants: [String] { TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 3) }
 
-  @Test("An excerpt keeps the rule, the line and the chain", arguments: mutants)
+  @Test("An excerpt keeps the rule, the line and the chain", arguments: TestScale.sample(mutants))
   func excerpt(name: String) throws {
     let model = try #require(MutationCatalogue.named(name)).model
     var failureCount = 0

@@ -45,7 +45,7 @@ struct KeptStoryTests {
   }
 
   @Test(
-    "So does a sample",
+    "So does a sample", .long,
     arguments: TestScale.sample(["etcd-two-leaders", "vote-forgotten/trace.ndjson", "figure-8"]))
   func sample(path: String) throws {
     let symbols = TraceSymbols()

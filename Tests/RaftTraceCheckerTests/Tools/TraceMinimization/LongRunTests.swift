@@ -85,7 +85,7 @@ struct LongRunTests {
     }
   }
 
-  @Test("Only the elections of the last two terms stay", arguments: [true, false])
+  @Test("Only the elections of the last two terms stay", arguments: TestScale.sample([true, false]))
   func manyTerms(showsMessages: Bool) throws {
     let run = try Run(terms: 12, entriesPerTerm: 1, showsMessages: showsMessages).written()
     let kept = try run.minimization().result.lines.map(\.event)
@@ -93,7 +93,7 @@ struct LongRunTests {
     #expect(elections.map(\.observation.currentTerm) == [.known(Term(12)), .known(Term(13))])
   }
 
-  @Test("A lost log may be longer than a summary lists", arguments: [true, false])
+  @Test("A lost log may be longer than a summary lists", arguments: TestScale.sample([true, false]))
   func manyEntries(showsMessages: Bool) throws {
     let short = try Run(terms: 2, entriesPerTerm: 5, showsMessages: showsMessages).written().minimization()
     let long = try Run(terms: 2, entriesPerTerm: 50, showsMessages: showsMessages).written().minimization()

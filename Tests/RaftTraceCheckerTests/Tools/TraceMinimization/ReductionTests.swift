@@ -28,7 +28,7 @@ import Testing
     Set((0..<Int.random(in: 0...8, using: &random)).map { _ in Int.random(in: 0..<count, using: &random) })
   }
 
-  @Test(arguments: Way.allCases)
+  @Test(arguments: TestScale.sample(Way.allCases))
   func keepsWhatIsNeededAndNothingElse(_ way: Way) throws {
     for seed in 0..<40 as Range<UInt64> {
       var random = SeededRandom(seed: seed)
@@ -45,7 +45,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Way.allCases)
+  @Test(arguments: TestScale.sample(Way.allCases))
   func noSingleElementCanBeLeftOutWhereLessIsNowEnoughAndNowNot(_ way: Way) throws {
     for seed in 0..<60 as Range<UInt64> {
       var random = SeededRandom(seed: seed)

@@ -10,7 +10,7 @@ struct SlicePropertyTests {
 
   @Test(
     "The cause and the damage stay, nothing else becomes wrong, states are true, and a second run changes nothing",
-    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 2))
+    .long, arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 2))
   func mutant(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     let model = mutation.model

@@ -51,7 +51,9 @@ struct WaysOfMinimizingTests {
     #expect(minimization.after.steps ?? .max <= 20)
   }
 
-  @Test("When time is over before anything was found, a few candidates more leave less than the whole trace")
+  @Test(
+    "When time is over before anything was found, a few candidates more leave less than the whole trace",
+    .long)
   func hurried() throws {
     let (run, target) = try Self.run()
     let minimizer = Minimizer(run.trace, symbols: run.symbols, target: target)

@@ -47,7 +47,7 @@ struct CrashDuringWriteTests {
     }
   }
 
-  @Test("No recording of such a run violates, unless it declares that writes are immediate")
+  @Test("No recording of such a run violates, unless it declares that writes are immediate", .long)
   func undoneSteps() {
     var exposedRuns = 0
     for seed in TestScale.seeds(quick: 1, full: 100) {

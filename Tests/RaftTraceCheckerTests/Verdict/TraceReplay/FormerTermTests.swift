@@ -46,7 +46,7 @@ struct FormerTermTests {
     return [trace.check()] + (0..<8).map { _ in trace.check(mergedBy: &random) }
   }
 
-  @Test("A re-elected leader only deviates", arguments: Request.allCases, [true, false])
+  @Test("A re-elected leader only deviates", arguments: TestScale.sample(Request.allCases), [true, false])
   func deviation(request: Request, isWhole: Bool) {
     var trace = reelected(isWhole: isWhole)
     trace.deliver(request.body(commit: 3), from: "n1", to: "n3", term: 1)
@@ -56,7 +56,9 @@ struct FormerTermTests {
     }
   }
 
-  @Test("A commit index without a quorum in any term is a violation", arguments: Request.allCases)
+  @Test(
+    "A commit index without a quorum in any term is a violation",
+    arguments: TestScale.sample(Request.allCases))
   func noQuorum(request: Request) {
     var trace = reelected()
     trace.send("n1", to: "n2", term: 3, appendRequest(after: (3, 3), [3], commit: 0))

@@ -76,12 +76,13 @@ struct LogReplayTests {
 
   @Test(
     "Each missing line is reported once, as the step that it showed",
-    arguments: [
-      (4, LoggedStep.termChange, ReplayRequirement.termIsExplained), (5, .vote, .voteIsAsked),
-      (9, .voteResponse, .leaderHasVotes),
-      (10, .becomeLeader, .senderIsLeader), (12, .becomeFollower, .campaignerIsFollowerOrCandidate),
-      (15, .becomeFollower, .candidateYieldsToLeader),
-    ])
+    arguments: TestScale.sample(
+      [
+        (4, LoggedStep.termChange, ReplayRequirement.termIsExplained), (5, .vote, .voteIsAsked),
+        (9, .voteResponse, .leaderHasVotes),
+        (10, .becomeLeader, .senderIsLeader), (12, .becomeFollower, .campaignerIsFollowerOrCandidate),
+        (15, .becomeFollower, .candidateYieldsToLeader),
+      ], quick: 2))
   func missingLine(number: Int, step: LoggedStep, requirement: ReplayRequirement) throws {
     try expect(without(number), lacks: step, requirement)
   }
@@ -102,7 +103,7 @@ struct LogReplayTests {
     #expect(result.report.conformance?.refutations.map { $0.missingStep?.step } == [.becomeFollower])
   }
 
-  @Test("A log may begin and end at any line", arguments: 0..<16)
+  @Test("A log may begin and end at any line", arguments: TestScale.sample(0..<16, quick: 3))
   func excerpt(first: Int) throws {
     #expect(try check(Array(Self.etcd[first...]), isWhole: true).verdict != .violates)
     #expect(try check(Array(Self.etcd[...first]), isWhole: true).verdict != .violates)

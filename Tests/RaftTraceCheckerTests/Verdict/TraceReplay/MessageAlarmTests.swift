@@ -10,7 +10,7 @@ import TraceFormat
 @Suite struct MessageAlarmTests {
   private static let seedCount = TestScale.seeds(quick: 12, full: 60).upperBound
 
-  @Test func `No way of recording a correct run's messages raises an alarm`() {
+  @Test(.long) func `No way of recording a correct run's messages raises an alarm`() {
     var testedCommits = 0
     for seed in 1...Self.seedCount {
       var random = SeededRandom(seed: seed)

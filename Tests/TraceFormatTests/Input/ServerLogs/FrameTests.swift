@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 
 @testable import ServerLogs
@@ -22,7 +23,8 @@ import Testing
 
   @Test(
     "Every library's messages about elections match the same templates in other frames",
-    arguments: LogMappings.names.filter { !["dgraph", "hashicorp-json", "incus", "mongodb"].contains($0) })
+    arguments: TestScale.sample(
+      LogMappings.names.filter { !["dgraph", "hashicorp-json", "incus", "mongodb"].contains($0) }, quick: 4))
   func everyMapping(name: String) throws {
     let mapping = try #require(LogMappings.mapping(named: name))
     let library = try #require(mapping.library)

@@ -104,8 +104,7 @@ import Testing
   }
 
   @Test(
-    "The library's own mappings pass every check",
-    arguments: TestScale.sample(LogMappings.files.map(\.name), quick: 3))
+    "The library's own mappings pass every check", arguments: TestScale.sample(LogMappings.files.map(\.name)))
   func builtInMappings(name: String) throws {
     let file = try #require(LogMappings.files.first { $0.name == name })
     _ = try LogMapping(yaml: file.yaml, file: name)

@@ -8,9 +8,7 @@ import Testing
 @Suite struct MappingFixtureTests {
   private static let names = LogMappings.builtIn.map(\.name)
 
-  @Test(
-    "Each line of a mapping's log is read as written down beside it",
-    arguments: TestScale.sample(names, quick: 4))
+  @Test("Each line of a mapping's log is read as written down beside it", arguments: TestScale.sample(names))
   func lines(name: String) throws {
     let log = try PackageFile.text("Tests/Fixtures/Input/MappedLogs/\(name).log")
     let mapping = try #require(LogMappings.guess(Array(log.utf8)))
@@ -26,8 +24,7 @@ import Testing
     #expect(lines.count == expected.split(separator: "\n").count)
   }
 
-  @Test(
-    "No rule of such a mapping is without a line in its log", arguments: TestScale.sample(names, quick: 4))
+  @Test("No rule of such a mapping is without a line in its log", arguments: TestScale.sample(names))
   func rules(name: String) throws {
     let log = try PackageFile.text("Tests/Fixtures/Input/MappedLogs/\(name).log")
     let mapping = try #require(LogMappings.builtIn.first { $0.name == name })

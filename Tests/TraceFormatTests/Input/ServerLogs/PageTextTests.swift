@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 
 @testable import ServerLogs
@@ -16,10 +17,12 @@ import Testing
 
   @Test(
     "Text that a web page inserts into a line removes nothing from it",
-    arguments: [
-      ("\n", "\r\n"), ("\n", "   \n"), ("\n", "<br>\n"), (" ", "\u{a0}"), (" ", "\u{202f}"), ("\"", "&quot;"),
-      ("\"", "\u{201c}"), ("\"", "\u{201d}"), (" ", "&nbsp;"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("\n", "\r\n"), ("\n", "   \n"), ("\n", "<br>\n"), (" ", "\u{a0}"), (" ", "\u{202f}"),
+        ("\"", "&quot;"),
+        ("\"", "\u{201c}"), ("\"", "\u{201d}"), (" ", "&nbsp;"),
+      ], quick: 4))
   func residue(plain: String, onPage: String) throws {
     for line in [Self.etcd, Self.consul] {
       let log = "\(line)\n\(line)\n"

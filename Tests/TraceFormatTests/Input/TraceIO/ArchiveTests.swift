@@ -44,7 +44,7 @@ import Testing
     }
   }
 
-  @Test func `Members have readable paths, and a later one replaces an earlier one`() throws {
+  @Test(.long) func `Members have readable paths, and a later one replaces an earlier one`() throws {
     let later = Self.trace("b").moved(to: "n2/t")
     let members = [Self.trace("./n10/t"), Self.trace("/n2/t"), Self.trace("../führer"), later]
     let listing = try Listing(StoredFile("b.tar", .tar, of: members))
@@ -118,7 +118,7 @@ import Testing
       ])
   }
 
-  @Test(arguments: [true, false])
+  @Test(arguments: TestScale.sample([true, false]))
   func `Members that do not fit in memory are read from the file, side by side`(isZip: Bool) throws {
     let members = (1...3).map { Self.trace("n\($0)", lines: 3000) }
     let archive =

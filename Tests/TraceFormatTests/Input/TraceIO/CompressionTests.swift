@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -19,7 +20,7 @@ import TraceFormat
     }
   }
 
-  @Test(arguments: [1, 2, 13, 65_535, 1 << 20])
+  @Test(arguments: TestScale.sample([1, 2, 13, 65_535, 1 << 20], quick: 2))
   func `The length of the buffer does not matter`(bufferLength: Int) {
     let bytes = bufferLength < 100 ? Array(Self.random.prefix(5000)) : Self.random
     for compressed in [ReadingFixtures.storedGzip(bytes), ReadingFixtures.storedZstd(bytes)] {
@@ -112,7 +113,7 @@ import TraceFormat
     #expect(again.error == .truncatedCompression(.gzip))
   }
 
-  @Test(arguments: Compression.allCases, [UInt64](1...4))
+  @Test(arguments: TestScale.sample(Compression.allCases), [UInt64](1...4))
   func `Mutated data end in bytes or in an error`(compression: Compression, seed: UInt64) {
     let compressed = compression == .gzip ? ReadingFixtures.gzip : ReadingFixtures.zstd
     var random = ReadingRandom(seed: seed)

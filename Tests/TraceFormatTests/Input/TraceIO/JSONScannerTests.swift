@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -115,7 +116,7 @@ import TraceFormat
     #expect(Self.error(in: hostile)?.contains("at most 128 levels") == true)
   }
 
-  @Test(arguments: [UInt64](1...8))
+  @Test(arguments: TestScale.sample([UInt64](1...8)))
   func `Mutated JSON is refused exactly where the plain grammar refuses it`(seed: UInt64) {
     let valid = Array(
       #"{"type":"vote","term":12,"x":[-1.5e3,0,true,null,"é\u00e9\ud83d\ude00",{}],"ok":false}"#.utf8)
@@ -137,7 +138,7 @@ import TraceFormat
     }
   }
 
-  @Test(arguments: [UInt64](1...8))
+  @Test(arguments: TestScale.sample([UInt64](1...8)))
   func `Any bytes end in a value or in an error within them`(seed: UInt64) {
     var random = ReadingRandom(seed: seed)
     for _ in 0..<2000 {

@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -28,7 +29,7 @@ import TraceFormat
     }
   }
 
-  @Test func `UTF-8 is accepted exactly where the standard library accepts it`() {
+  @Test(.long) func `UTF-8 is accepted exactly where the standard library accepts it`() {
     for first in UInt8(0x80)...0xff {
       for second in UInt8(0)...0xff { expectAgreement([first, second]) }
     }

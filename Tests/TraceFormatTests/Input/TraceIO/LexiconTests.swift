@@ -46,7 +46,7 @@ struct LexiconTests {
   }
 
   @Test(
-    arguments: inputs.keys.sorted(),
+    arguments: TestScale.sample(inputs.keys.sorted()),
     [("current_term", "commit_idx"), ("CurrTerm", "CommittedIndex"), ("term_number", "commit")])
   func `Renamed fields give the same events`(input: String, names: (term: String, commit: String)) throws {
     let usual = try read(input, term: "currentTerm", commit: "commitIndex")

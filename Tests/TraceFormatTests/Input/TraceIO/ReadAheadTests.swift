@@ -14,7 +14,7 @@ struct ReadAheadTests {
     return ReadingOutcome(try ByteSource(path: folder.path + "/a.gz"), bufferLength: bufferLength)
   }
 
-  @Test("All bytes arrive in order", arguments: [5000, 1 << 20])
+  @Test("All bytes arrive in order", arguments: TestScale.sample([5000, 1 << 20]))
   func whole(bufferLength: Int) throws {
     let outcome = try outcome(Self.compressed, bufferLength: bufferLength)
     #expect(outcome.holds(Self.text))

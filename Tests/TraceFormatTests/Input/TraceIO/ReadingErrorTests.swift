@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -32,7 +33,7 @@ import TraceFormat
     #expect(long == "\"" + String(repeating: "x", count: 60) + "…\"")
   }
 
-  @Test(arguments: [UInt64](1...10))
+  @Test(arguments: TestScale.sample([UInt64](1...10), quick: 5))
   func `Any bytes are quoted in at most 63 characters`(seed: UInt64) {
     var random = ReadingRandom(seed: seed)
     for _ in 0..<200 {

@@ -71,7 +71,7 @@ struct NativeSchemaTests {
 
   @Test(
     "The schema and the reader refuse the same lines",
-    arguments: TestScale.sample(NativeWrongLines.againstTheSchema, quick: 8))
+    arguments: TestScale.sample(NativeWrongLines.againstTheSchema, quick: 4))
   func wrongLinesDoNotHold(line: String) throws {
     #expect(!schema.accepts(try JSONValue(line)))
     #expect(NativeReading.complaint(line) != nil)
@@ -110,7 +110,9 @@ struct NativeSchemaTests {
     }
   }
 
-  @Test("The schema and the reader allow the same keys in each message", arguments: MessageType.allCases)
+  @Test(
+    "The schema and the reader allow the same keys in each message",
+    arguments: TestScale.sample(MessageType.allCases, quick: 2))
   func messageKeysAgree(type: MessageType) throws {
     for (key, value) in NativeWrongLines.valuesOfMessageKeys {
       let index =
@@ -164,7 +166,7 @@ struct NativeSchemaTests {
 
   @Test(
     "The document names every event, message and key",
-    arguments: TestScale.sample(NativeWrongLines.allNames, quick: 10))
+    arguments: TestScale.sample(NativeWrongLines.allNames, quick: 4))
   func documentIsComplete(name: String) throws {
     #expect(try PackageFile.text("Documentation/TraceFormat.md").contains("`\(name)`"))
   }

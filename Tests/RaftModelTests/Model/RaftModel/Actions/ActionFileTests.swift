@@ -24,7 +24,9 @@ struct ActionFileTests {
     return name.prefix(1).lowercased() + name.dropFirst()
   }
 
-  @Test("A file bears the name of a rule of the protocol, and defines it", arguments: try files())
+  @Test(
+    "A file bears the name of a rule of the protocol, and defines it",
+    arguments: try TestScale.sample(files(), quick: 11))
   func file(_ file: String) throws {
     let rule = Self.rule(of: file)
     let rules = try PackageFile.text("Sources/Model/RaftModel/RaftRules.swift")

@@ -63,7 +63,7 @@ struct AtomicityTests {
 
   @Test(
     "An action that is disabled has not changed the state, neither in its rule nor in the model",
-    arguments: [ModelOptions.MembershipChange.oneServer, .joint], [1 as UInt64, 2])
+    arguments: TestScale.sample([ModelOptions.MembershipChange.oneServer, .joint]), [1 as UInt64, 2])
   func walk(_ change: ModelOptions.MembershipChange, _ seed: UInt64) throws {
     let model = Self.everything(change)
     var cluster = ModelCluster(4, voters: [n1, n2, n3], rules: model.rules)

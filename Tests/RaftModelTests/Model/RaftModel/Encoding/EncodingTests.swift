@@ -33,7 +33,7 @@ import TraceFormat
     return bytes.withBytes { Array($0) }
   }
 
-  @Test(arguments: 0..<6 as Range<UInt64>)
+  @Test(arguments: TestScale.sample(0..<6 as Range<UInt64>, quick: 3))
   func decodingRestoresTheState(seed: UInt64) {
     let model = Self.model(seed)
     var walk = RandomWalk(model, seed: seed)

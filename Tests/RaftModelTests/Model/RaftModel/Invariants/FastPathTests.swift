@@ -21,7 +21,7 @@ struct FastPathTests {
   }
 
   /// Follows the recorded counterexamples, so that every mutant reaches its faults, and then a random walk.
-  @Test(arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 6))
+  @Test(arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 2))
   func mutant(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     var model = mutation.model

@@ -71,7 +71,7 @@ struct TutorialStepTests {
 
   @Test(
     "A state that is written and read back is the same, and has the same steps",
-    arguments: TutorialSpecification.allCases)
+    arguments: TestScale.sample(TutorialSpecification.allCases))
   func encoding(_ specification: TutorialSpecification) {
     let model = TutorialModel(specification)
     var state = model.initialState

@@ -9,7 +9,7 @@ struct LastingVerdictTests {
   private static let mutants =
     TestScale.isFull ? MutationCatalogue.all.map { $0.name } : ["quorum-half", "removed-leader-counts"]
 
-  @Test func `A violating run still violates after legal steps`() throws {
+  @Test(.long) func `A violating run still violates after legal steps`() throws {
     var changes = 0
     for mutation in Self.mutants.compactMap(MutationCatalogue.named) {
       let runs = try mutation.counterexamples().counterexamples.map {
@@ -57,7 +57,7 @@ struct LastingVerdictTests {
     #expect(try run.check().properties.first { $0.kind == .oneVotePerTerm }?.violationCount == 1)
   }
 
-  @Test func `Commits that a late line justifies hide no commit without a quorum`() throws {
+  @Test(.long) func `Commits that a late line justifies hide no commit without a quorum`() throws {
     var run = try LibraryCase.leading()
     for index in stride(from: 2, to: 440, by: 2) {
       run.change(to: "'voters':['n1','n2','n3','n4']", index: index)

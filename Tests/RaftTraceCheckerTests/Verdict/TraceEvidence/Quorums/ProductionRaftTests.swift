@@ -1,43 +1,48 @@
+import RaftTraceTestSupport
 import RaftTraceChecker
 import Testing
 import TraceFormat
 
 @Suite("Membership, learners and reads in a recording of messages")
 struct ProductionRaftTests {
-  @Test(arguments: [
-    ("compacted-previous-term-called-log-mismatch", "conforms"),
-    ("known-departure-cannot-be-accepted", "voteIsKept"),
-    ("overlapping-voter-changes-unseen", "changeWaitsForCommit"),
-    ("pending-learner-blocks-voter-change", "conforms"),
-    ("quorum-unchecked-if-membership-changes", "commitNeedsQuorum"),
-    ("recorded-stale-read-conforms", "readNeedsQuorum"),
-    ("reported-log-end-is-not-counted", "conforms"),
-    ("void-findings-hide-a-real-one", "OneVotePerTerm"),
-    ("later-leader-removes-a-voter", "commitNeedsQuorum"),
-    ("use-recorded-before-proposal", "changeWaitsForCommit"),
-    ("receipt-before-pre-vote", "conforms"),
-    ("pre-candidate-in-first-state", "conforms"),
-    ("change-retried-in-later-term", "changeWaitsForCommit"),
-    ("inherited-joint-left-early", "changeWaitsForCommit"),
-    ("new-server-after-wrong-commit", "commitNeedsQuorum"),
-    ("sole-voter-adds-two", "changeWaitsForCommit"),
-    ("two-voters-at-once-on-apply", "changeIsOneStep"),
-    ("deposed-leader-answers-read", "readNeedsQuorum"),
-    ("joint-rolled-back", "conforms"),
-    ("replaced-configuration-kept", "configurationIsLatest"),
-    ("read-counts-earlier-request", "readNeedsQuorum"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("compacted-previous-term-called-log-mismatch", "conforms"),
+        ("known-departure-cannot-be-accepted", "voteIsKept"),
+        ("overlapping-voter-changes-unseen", "changeWaitsForCommit"),
+        ("pending-learner-blocks-voter-change", "conforms"),
+        ("quorum-unchecked-if-membership-changes", "commitNeedsQuorum"),
+        ("recorded-stale-read-conforms", "readNeedsQuorum"),
+        ("reported-log-end-is-not-counted", "conforms"),
+        ("void-findings-hide-a-real-one", "OneVotePerTerm"),
+        ("later-leader-removes-a-voter", "commitNeedsQuorum"),
+        ("use-recorded-before-proposal", "changeWaitsForCommit"),
+        ("receipt-before-pre-vote", "conforms"),
+        ("pre-candidate-in-first-state", "conforms"),
+        ("change-retried-in-later-term", "changeWaitsForCommit"),
+        ("inherited-joint-left-early", "changeWaitsForCommit"),
+        ("new-server-after-wrong-commit", "commitNeedsQuorum"),
+        ("sole-voter-adds-two", "changeWaitsForCommit"),
+        ("two-voters-at-once-on-apply", "changeIsOneStep"),
+        ("deposed-leader-answers-read", "readNeedsQuorum"),
+        ("joint-rolled-back", "conforms"),
+        ("replaced-configuration-kept", "configurationIsLatest"),
+        ("read-counts-earlier-request", "readNeedsQuorum"),
+      ], quick: 6))
   func `Each case gets its answer`(name: String, outcome: String) throws {
     #expect(try LibraryCase(name).outcome() == outcome)
   }
 
-  @Test(arguments: [
-    ("'voters':['n1','n2','n3'],'learners':['n4']", ["n4"], "n2"),
-    ("'voters':['n1','n2','n3','n4']", ["n2"], "n4"),
-    ("'voters':['n2','n3']", ["n2"], "n3"),
-    ("'voters':['n1','n4','n5'],'outgoingVoters':['n1','n2','n3']", ["n2", "n3"], "n4"),
-    ("'voters':['n1','n4','n5'],'outgoingVoters':['n1','n2','n3']", ["n4", "n5"], "n2"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("'voters':['n1','n2','n3'],'learners':['n4']", ["n4"], "n2"),
+        ("'voters':['n1','n2','n3','n4']", ["n2"], "n4"),
+        ("'voters':['n2','n3']", ["n2"], "n3"),
+        ("'voters':['n1','n4','n5'],'outgoingVoters':['n1','n2','n3']", ["n2", "n3"], "n4"),
+        ("'voters':['n1','n4','n5'],'outgoingVoters':['n1','n2','n3']", ["n4", "n5"], "n2"),
+      ], quick: 2))
   func `A commit needs a quorum of the configuration in use`(lists: String, few: [String], more: String)
     throws
   {

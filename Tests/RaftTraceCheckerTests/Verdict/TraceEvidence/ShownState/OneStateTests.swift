@@ -14,7 +14,7 @@ struct OneStateTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(logs, quick: 2))
+  @Test(arguments: TestScale.sample(logs))
   func serverLogs(paths: [String]) throws {
     #expect(try comparedStates(in: paths).contains { $0.vote.isKnown })
   }

@@ -182,7 +182,7 @@ struct ShownStateTests {
 
   @Test(
     "In a simulated run that loses most observations and messages, every value agrees with the model",
-    arguments: 1...6)
+    arguments: TestScale.sample(1...6, quick: 2))
   func simulation(seed: Int) {
     var bounds = Bounds()
     bounds.termMaximum = 50

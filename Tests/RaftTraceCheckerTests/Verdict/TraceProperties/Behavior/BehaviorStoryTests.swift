@@ -57,7 +57,7 @@ struct BehaviorStoryTests {
     ("changeWaitsForCommit", "Elect a L1 b F1\nShrink a @ab\nBug a @a\nElect a L2\nElect c L2 b F2"),
   ]
 
-  @Test("The states alone show the cause", arguments: faults)
+  @Test("The states alone show the cause", arguments: TestScale.sample(faults, quick: 2))
   func cause(kind: String, text: String) throws { try expectBug(kind, in: text) }
 
   @Test("A forgotten vote is the cause, and not the second vote that follows it")

@@ -66,7 +66,8 @@ struct SpecificationProgressTests {
 
   @Test(
     "A history variable shows commits",
-    arguments: ["<<1, 1>>", "<<1, 1, 1>>", "[index |-> 1, term |-> 1]", "[entry |-> <<1, 1>>, term |-> 1]"])
+    arguments: TestScale.sample(
+      ["<<1, 1>>", "<<1, 1, 1>>", "[index |-> 1, term |-> 1]", "[entry |-> <<1, 1>>, term |-> 1]"], quick: 2))
   func history(_ element: String) throws {
     func state(_ terms: String, _ roles: String, _ logs: String, _ committed: String) -> String {
       "currentTerm |-> <<\(terms)>>, state |-> <<\(roles)>>, log |-> <<\(logs)>>, committed |-> {\(committed)}"

@@ -29,7 +29,7 @@ struct StateSequenceCheckTests {
       }
   }
 
-  @Test("Random behaviors of our model conform")
+  @Test("Random behaviors of our model conform", .long)
   func model() throws {
     for seed in Self.seeds {
       var random = SeededRandom(seed: seed)

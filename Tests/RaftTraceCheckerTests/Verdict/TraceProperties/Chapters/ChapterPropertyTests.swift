@@ -76,7 +76,7 @@ struct ChapterPropertyTests {
 
   @Test(
     "Each inferred arrow matches a removed message, and the last box is the final state",
-    arguments: TestScale.sample(Features.all, quick: 4), Form.allCases)
+    arguments: TestScale.sample(Features.all), Form.allCases)
   func correctRuns(features: Features, form: Form) throws {
     var arrows = 0
     for seed in TestScale.seeds(quick: 2, full: 8) {

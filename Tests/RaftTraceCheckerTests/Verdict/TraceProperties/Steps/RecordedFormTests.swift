@@ -31,7 +31,7 @@ struct RecordedFormTests {
     ),
   ]
 
-  @Test(arguments: damaged, SketchedRun.Form.allCases)
+  @Test(arguments: TestScale.sample(damaged), SketchedRun.Form.allCases)
   func `Damage is traced to its wrong step`(fault: (rule: RuleTable, sketch: String), form: SketchedRun.Form)
     throws
   {
@@ -50,7 +50,7 @@ struct RecordedFormTests {
     (.restartKeepsLog, committed + "*b R =1; c C2"),
   ]
 
-  @Test(arguments: harmless, SketchedRun.Form.allCases)
+  @Test(arguments: TestScale.sample(harmless), SketchedRun.Form.allCases)
   func `Declarations turn a suspicion into a proof`(
     fault: (rule: RuleTable, sketch: String), form: SketchedRun.Form
   ) throws {
@@ -66,7 +66,7 @@ struct RecordedFormTests {
     #expect(run.wrongLines.contains(proven.symbols.describe(step.position)))
   }
 
-  @Test(arguments: SketchedRun.Form.allCases)
+  @Test(arguments: TestScale.sample(SketchedRun.Form.allCases))
   func `Quorums hold only where they could have failed`(form: SketchedRun.Form) throws {
     let run = SketchedRun(Self.forked + "a =12; c !2; a !2; b R; b =12 !2", as: form)
     func quorums(_ result: CheckResult) -> Set<PropertyStatus> {
@@ -79,7 +79,7 @@ struct RecordedFormTests {
     #expect(try quorums(run.check(isComplete: true, voters: "7")) == [.notObservable])
   }
 
-  @Test(arguments: SketchedRun.Form.allCases)
+  @Test(arguments: TestScale.sample(SketchedRun.Form.allCases, quick: 2))
   func `A vote that may be left over is not a missing one`(form: SketchedRun.Form) throws {
     let run = SketchedRun("a C1; b F1 >a; a C2; b F2 >a; a L2; b >; c F2; a =2; b =2; a !1", as: form)
     #expect(try run.check().report.suspicion == nil)
@@ -87,7 +87,7 @@ struct RecordedFormTests {
     #expect(!report.violations.contains { $0.kind == .leaderHasQuorum })
   }
 
-  @Test(arguments: ["a +; *a !300; b +", "a +; b +; *b !300; a !300"])
+  @Test(arguments: TestScale.sample(["a +; *a !300; b +", "a +; b +; *b !300; a !300"]))
   func `A long term keeps few states, and the commit that came too early`(early: String) throws {
     let rounds = (2...600).map { $0 == 300 ? early : "a +; b +; a !\($0); b !\($0)" }
     let run = SketchedRun(Self.begun + rounds.joined(separator: ";"), as: .changes)

@@ -45,7 +45,7 @@ struct OneReadingTests {
     return all
   }
 
-  @Test(arguments: fixtures)
+  @Test(arguments: TestScale.sample(fixtures))
   func `The unedited draft gives the events of the guess`(paths: [String]) throws {
     let logs = try paths.map { try PackageFile.text($0) }
     let isStates = paths[0].hasSuffix("states.jsonl")
@@ -65,7 +65,7 @@ struct OneReadingTests {
     "no final newline": { String($0.dropLast()) },
   ]
 
-  @Test(arguments: ["events.csv", "states.jsonl"], savings.keys.sorted())
+  @Test(arguments: TestScale.sample(["events.csv", "states.jsonl"]), savings.keys.sorted())
   func `Named fields are read however the file was saved`(name: String, saving: String) throws {
     let clean = try PackageFile.text("Tests/Fixtures/Input/UnmappedLogs/\(name)")
     let save = try #require(Self.savings[saving])

@@ -19,7 +19,7 @@ struct FizzBeeMalformedTests {
     #expect(FizzBeeReading("Model checking x\n").errors.count == 1)
   }
 
-  @Test("A console that is truncated at any line is read as far as its states are whole")
+  @Test("A console that is truncated at any line is read as far as its states are whole", .long)
   func cutConsole() {
     let lines = path.console.split(separator: "\n", omittingEmptySubsequences: false)
     let whole = FizzBeeReading(path.console)
@@ -80,7 +80,7 @@ struct FizzBeeMalformedTests {
     #expect(reading.errors.first?.line == 5)
   }
 
-  @Test("A wrong protobuf is an error, not a crash", arguments: TestScale.sample(1...UInt64(6)))
+  @Test("A wrong protobuf is an error, not a crash", .long, arguments: TestScale.sample(1...UInt64(6)))
   func bundles(seed: UInt64) throws {
     var random = ReadingRandom(seed: seed)
     let (nodes, links) = path.bundle

@@ -23,7 +23,7 @@ struct StateRoundTripTests {
     #expect(reading.dialect == expected.dialect)
   }
 
-  @Test("has true lines", arguments: TestScale.sample(StateSyntax.allCases, quick: 2))
+  @Test("has true lines", arguments: TestScale.sample(StateSyntax.allCases))
   func lines(_ syntax: StateSyntax) throws {
     let states = states(seed: 5)
     let text = syntax.text(states)

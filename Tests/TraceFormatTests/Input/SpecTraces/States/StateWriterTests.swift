@@ -206,7 +206,7 @@ struct StateWriterTests {
           + #"msource |-> \"n1\", mdest |-> \"n2\"]":1}"#))
   }
 
-  @Test("Any events make valid JSON", arguments: 1...UInt64(4))
+  @Test("Any events make valid JSON", arguments: TestScale.sample(1...UInt64(4), quick: 2))
   func anything(seed: UInt64) throws {
     let symbols = TraceSymbols()
     var generator = EventGenerator(seed: seed, symbols: symbols)

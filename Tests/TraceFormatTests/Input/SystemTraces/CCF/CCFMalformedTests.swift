@@ -83,7 +83,7 @@ struct CCFMalformedTests {
 
   @Test(
     "Bytes that are changed at random never stop the reader, and errors say where they are",
-    arguments: 0..<200)
+    arguments: TestScale.sample(0..<200, quick: 76))
   func fuzz(seed: Int) {
     var random = SeededRandom(seed: UInt64(seed))
     let lines = [

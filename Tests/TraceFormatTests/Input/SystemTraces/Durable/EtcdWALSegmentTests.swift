@@ -57,7 +57,9 @@ struct EtcdWALSegmentTests {
     #expect(try damaged(segments.map { $0.bytes + [UInt8](repeating: 0, count: 4096) }) == [])
   }
 
-  @Test("Damage in an earlier segment is an error that names it", arguments: Damage.allCases, [0, 1])
+  @Test(
+    "Damage in an earlier segment is an error that names it", arguments: TestScale.sample(Damage.allCases),
+    [0, 1])
   func earlier(_ damage: Damage, segment: Int) throws {
     var contents = segments.map(\.bytes)
     contents[segment] = damage.apply(to: segments[segment])

@@ -149,7 +149,8 @@ struct SpeculaTests {
     #expect(reading.tally.linesWithoutEvents == 1)
   }
 
-  @Test("Bytes that are changed at random never stop the reader", arguments: 0..<100)
+  @Test(
+    "Bytes that are changed at random never stop the reader", arguments: TestScale.sample(0..<100, quick: 57))
   func fuzz(seed: Int) {
     var random = SeededRandom(seed: UInt64(seed))
     let lines = [

@@ -23,7 +23,7 @@ struct ViewerDataTests {
       commits(1...300) + leader("n1") + commits(301...600) + leader("n2") + commits(601...900))
   }
 
-  @Test("The first finding has the numbers of the static diagrams, on the events that they are about")
+  @Test("The first finding has the numbers of the static diagrams, on the events that they are about", .long)
   func marks() throws {
     let trace = try ViewedTrace(paths: Self.twoLeaders)
     let recording = trace.recording()
@@ -47,7 +47,7 @@ struct ViewerDataTests {
     #expect(try ViewedTrace(starts).recording().records.map(\.isRestart) == [false, true, false])
   }
 
-  @Test("Every dependency and every departure comes before its step")
+  @Test("Every dependency and every departure comes before its step", .long)
   func order() throws {
     let run = ViewerTrace(try ViewedTrace(paths: Self.twoLeaders).recording(), title: "").runs[0]
     #expect(run.dependencies.joined().count > 4)
@@ -56,7 +56,7 @@ struct ViewerDataTests {
     }
   }
 
-  @Test("Before a restart without a logged stop, a server is down only if its peers show that")
+  @Test("Before a restart without a logged stop, a server is down only if its peers show that", .long)
   func downtimes() throws {
     let run = ViewerTrace(try ViewedTrace(paths: Self.twoLeaders).recording(), title: "").runs[0]
     let states = RunStates(run, finalStates: [])
@@ -70,7 +70,7 @@ struct ViewerDataTests {
 
   @Test(
     "Beyond the limit, windows around the finding and at both ends are kept",
-    arguments: TestScale.sample([2, 8, 100, 450, 901], quick: 2))
+    arguments: TestScale.sample([2, 8, 100, 450, 901]))
   func windows(limit: Int) throws {
     let recording = try Self.longTrace().recording(limit: limit)
     let run = ViewerTrace(recording, title: "").runs[0]
@@ -84,7 +84,7 @@ struct ViewerDataTests {
     }
   }
 
-  @Test("After omitted events a server resumes with its true state")
+  @Test("After omitted events a server resumes with its true state", .long)
   func resumption() throws {
     let run = ViewerTrace(try Self.longTrace().recording(limit: 100), title: "").runs[0]
     let states = RunStates(run, finalStates: [])

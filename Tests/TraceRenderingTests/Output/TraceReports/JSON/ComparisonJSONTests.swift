@@ -17,7 +17,8 @@ struct ComparisonJSONTests {
   }
 
   @Test(
-    "the schema refuses what is not the contract", arguments: ["verdict", "servers", "stretches", "says"])
+    "the schema refuses what is not the contract",
+    arguments: TestScale.sample(["verdict", "servers", "stretches", "says"]))
   func refused(key: String) throws {
     let text = Self.json(SimulatedCluster.run(seed: 1), SimulatedCluster.run(seed: 2))
     let changed = text.replacing("\"\(key)\"", with: "\"x\"")

@@ -107,12 +107,13 @@ struct ConformanceJSONTests {
 
   @Test(
     "the schema refuses what is not the contract",
-    arguments: [
-      ("\"status\": \"violates\"", "\"status\": \"maybe\""), ("\"replayedEvents\"", "\"replayed\""),
-      ("\"nearest\"", "\"steps\""), ("\"limits\": []", "\"limits\": [1]"),
-      ("\"reference\": \"Raft §5.2, Figure 2\"", "\"section\": \"Raft §5.2, Figure 2\""),
-      ("\"layer\": \"facts\"", "\"layer\": \"none\""), ("\"line\": 26", "\"line\": 0"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("\"status\": \"violates\"", "\"status\": \"maybe\""), ("\"replayedEvents\"", "\"replayed\""),
+        ("\"nearest\"", "\"steps\""), ("\"limits\": []", "\"limits\": [1]"),
+        ("\"reference\": \"Raft §5.2, Figure 2\"", "\"section\": \"Raft §5.2, Figure 2\""),
+        ("\"layer\": \"facts\"", "\"layer\": \"none\""), ("\"line\": 26", "\"line\": 0"),
+      ], quick: 2))
   func refused(found: String, replacement: String) throws {
     let text = ReportFixture.refuted.json
     let changed = text.replacing(found, with: replacement)

@@ -169,13 +169,14 @@ struct ReportJSONTests {
 
   @Test(
     "the schema refuses what is not the contract",
-    arguments: [
-      ("raft-trace/report/1", "raft-trace/report/2"), ("\"violates\"", "\"maybe\""),
-      ("\"line\": 118", "\"line\": 0"),
-      ("\"facts\": 41", "\"facts\": \"41\""), ("\"because\"", "\"why\""), ("\"says\"", "\"sentence\""),
-      ("\"violations\": 1", "\"violations\": 0"), ("\"notObservable\"", "\"unknown\""),
-      ("\"files\"", "\"inputs\""),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("raft-trace/report/1", "raft-trace/report/2"), ("\"violates\"", "\"maybe\""),
+        ("\"line\": 118", "\"line\": 0"),
+        ("\"facts\": 41", "\"facts\": \"41\""), ("\"because\"", "\"why\""), ("\"says\"", "\"sentence\""),
+        ("\"violations\": 1", "\"violations\": 0"), ("\"notObservable\"", "\"unknown\""),
+        ("\"files\"", "\"inputs\""),
+      ], quick: 2))
   func refused(found: String, replacement: String) throws {
     let text = ReportFixture.violating.json
     let changed = text.replacing(found, with: replacement)

@@ -119,7 +119,7 @@ struct FirstScreenTests {
     #expect(fixture.wholeText.hasSuffix(" raft-trace explain voteIsKept\n"))
   }
 
-  @Test("24 lines hold it, whatever was found", arguments: TestScale.sample(0..<50, quick: 2))
+  @Test("24 lines hold it, whatever was found", arguments: TestScale.sample(0..<50))
   func height(seed: Int) {
     var random = SeededRandom(seed: UInt64(seed))
     let fixture = CrowdedReport.fixture(&random)

@@ -54,7 +54,7 @@ struct OneCauseTests {
     return states
   }
 
-  @Test(arguments: bugs)
+  @Test(arguments: TestScale.sample(bugs))
   func `The headline is about the marked server, and messages only add`(bug: String) throws {
     let (model, runs) = try runs(of: bug)
     for (number, run) in runs.enumerated() {

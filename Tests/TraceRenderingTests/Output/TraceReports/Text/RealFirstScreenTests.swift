@@ -15,7 +15,7 @@ struct RealFirstScreenTests {
 
   private static let second: Int64 = 1_000_000_000
 
-  @Test(arguments: TestScale.sample(RealCluster.all))
+  @Test(.long, arguments: TestScale.sample(RealCluster.all))
   func scenario(_ cluster: RealCluster) throws {
     let name = cluster.name
     let result = try TraceChecker.check(paths: cluster.logs)

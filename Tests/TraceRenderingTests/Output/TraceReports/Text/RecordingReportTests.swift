@@ -39,7 +39,9 @@ struct RecordingReportTests {
     "learner-counted": "– n1 committed an entry that no quorum had acknowledged",
   ]
 
-  @Test("A fault is found and blamed on its server", arguments: violations.keys.sorted())
+  @Test(
+    "A fault is found and blamed on its server",
+    arguments: TestScale.sample(violations.keys.sorted(), quick: 4))
   func faulty(name: String) throws {
     let text = try screen("\(name).ndjson")
     #expect(text.hasPrefix("VIOLATES"))

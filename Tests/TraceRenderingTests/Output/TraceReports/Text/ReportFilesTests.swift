@@ -114,7 +114,9 @@ struct ReportFilesTests {
     #expect(MarkdownText.block("```\n@a\n", language: "text") == ["````text", "```\n@a", "````"])
   }
 
-  @Test("SARIF shortens a long proof, keeps both ends, and says so", arguments: [999, 1000, 12_000])
+  @Test(
+    "SARIF shortens a long proof, keeps both ends, and says so",
+    arguments: TestScale.sample([999, 1000, 12_000]))
   func longProof(count: UInt32) throws {
     var fixture = ReportFixture(servers: ["[a](b)", "n2"])
     fixture.verdict = .violates

@@ -29,7 +29,8 @@ struct StatisticsRenderingTests {
   }
 
   @Test(
-    "the schema refuses what is not the contract", arguments: ["groups", "confidence", "says", "evidence"])
+    "the schema refuses what is not the contract",
+    arguments: TestScale.sample(["groups", "confidence", "says", "evidence"]))
   func refused(key: String) throws {
     let (report, context) = Self.report(SimulatedCluster.run(seed: 1))
     let text = StatisticsJSON(report, context: context).text

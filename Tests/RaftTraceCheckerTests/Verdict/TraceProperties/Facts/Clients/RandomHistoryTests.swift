@@ -12,7 +12,9 @@ struct RandomHistoryTests {
     return (history, files)
   }
 
-  @Test("Both checks agree, unless a value was read that no client wrote", arguments: [false, true])
+  @Test(
+    "Both checks agree, unless a value was read that no client wrote",
+    arguments: TestScale.sample([false, true]))
   func agree(hasAppends: Bool) throws {
     var counts: [Verdict: Int] = [:]
     for seed in TestScale.seeds(quick: 60, full: 600) {

@@ -10,27 +10,28 @@ struct CarriedStateTests {
 
   @Test(
     "Earlier lines complete a proof, unless lines may be missing",
-    arguments: [
-      (committed + "c leads 2; c appends 1 2 y; c commits 1", "StateMachineSafety", [2, 4, 6, 7]),
-      (replicated + "a applies 1; c leads 2", "LeaderCompleteness", [1, 4, 5]),
-      (replicated + "b commits 1; c leads 2", "LeaderCompleteness", [4, 5]),
-      (committed + "c leads 2; b leads 3", "LeaderCompleteness", [1, 4, 5]),
-      ("a leads 1; a stores 1 x; b stores 1 x; a stores 1 y", "LeaderAppendOnly", [1, 2, 4]),
-      (
-        "a leads 2; a stores 1 x; b stores 1 y; a commits 1; b leads 3", "LeaderCompleteness",
-        [1, 2, 4, 3, 5]
-      ),
-      (committed + "c leads 2", "LeaderCompleteness", [1, 4, 5]),
-      (committed + "b truncates 1; b leads 2", "LeaderCompleteness", [1, 4, 5, 6]),
-      (committed + "c starts; c leads 2", "LeaderCompleteness", [1, 4, 6]),
-      (committed + "b commits 1; b appends 1 2", "CommittedNeverOverwritten", [3, 5, 6]),
-      (replicated + "b leads 2; b commits 1", "CommitCurrentTerm", [3, 4, 5]),
-      (replicated + "b starts; b leads 2; b commits 1", "CommitCurrentTerm", [3, 5, 6]),
-      (replicated + "b leads 2; b appends 1 2", "LeaderAppendOnly", [4, 3, 5]),
-      (replicated + "a truncates 1", "LeaderAppendOnly", [1, 4]),
-      (replicated + "c leads 2; c appends 1 2; c appends 2 2; b appends 2 2", "LogMatching", [5, 6, 3, 7]),
-      ("a campaigns 2; b campaigns 2; a leads; b leads", "ElectionSafety", [1, 2, 3, 4]),
-    ] as [(String, String, [UInt32])])
+    arguments: TestScale.sample(
+      [
+        (committed + "c leads 2; c appends 1 2 y; c commits 1", "StateMachineSafety", [2, 4, 6, 7]),
+        (replicated + "a applies 1; c leads 2", "LeaderCompleteness", [1, 4, 5]),
+        (replicated + "b commits 1; c leads 2", "LeaderCompleteness", [4, 5]),
+        (committed + "c leads 2; b leads 3", "LeaderCompleteness", [1, 4, 5]),
+        ("a leads 1; a stores 1 x; b stores 1 x; a stores 1 y", "LeaderAppendOnly", [1, 2, 4]),
+        (
+          "a leads 2; a stores 1 x; b stores 1 y; a commits 1; b leads 3", "LeaderCompleteness",
+          [1, 2, 4, 3, 5]
+        ),
+        (committed + "c leads 2", "LeaderCompleteness", [1, 4, 5]),
+        (committed + "b truncates 1; b leads 2", "LeaderCompleteness", [1, 4, 5, 6]),
+        (committed + "c starts; c leads 2", "LeaderCompleteness", [1, 4, 6]),
+        (committed + "b commits 1; b appends 1 2", "CommittedNeverOverwritten", [3, 5, 6]),
+        (replicated + "b leads 2; b commits 1", "CommitCurrentTerm", [3, 4, 5]),
+        (replicated + "b starts; b leads 2; b commits 1", "CommitCurrentTerm", [3, 5, 6]),
+        (replicated + "b leads 2; b appends 1 2", "LeaderAppendOnly", [4, 3, 5]),
+        (replicated + "a truncates 1", "LeaderAppendOnly", [1, 4]),
+        (replicated + "c leads 2; c appends 1 2; c appends 2 2; b appends 2 2", "LogMatching", [5, 6, 3, 7]),
+        ("a campaigns 2; b campaigns 2; a leads; b leads", "ElectionSafety", [1, 2, 3, 4]),
+      ] as [(String, String, [UInt32])], quick: 3))
   func proof(steps: String, property: String, lines: [UInt32]) throws {
     let kind = try #require(PropertyKind(name: property))
     let written = try TypedRun(steps).check()

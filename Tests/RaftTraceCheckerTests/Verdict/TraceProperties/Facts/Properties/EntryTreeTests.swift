@@ -25,7 +25,8 @@ struct EntryTreeTests {
     #expect(try violated(steps) == (fork < 8 ? [.leaderCompleteness, .stateMachineSafety] : []))
   }
 
-  @Test("An entry is found below any number of branches", arguments: [2, 7, 8, 22], [0, 1])
+  @Test(
+    "An entry is found below any number of branches", arguments: TestScale.sample([2, 7, 8, 22]), [0, 1])
   func deepTree(index: Int, offset: Int) throws {
     // The leader of term t creates entry t.
     let chain = (2...30).map { "a asks \($0) \($0 - 1) \($0 - 1); a leads \($0); " }.joined()

@@ -120,7 +120,7 @@ struct LeaderCompletenessTests {
     expectHeld(.leaderCompleteness, trace)
   }
 
-  @Test("The frontier of facts answers as the plain list of all facts does")
+  @Test("The frontier of facts answers as the plain list of all facts does", .long)
   func frontierAgainstPlainTwin() {
     for seed in UInt64(1)...200 {
       var generator = SeededRandom(seed: seed)
