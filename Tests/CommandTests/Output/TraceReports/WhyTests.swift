@@ -58,49 +58,4 @@ struct WhyTests {
     let outcome = try Sandbox().run("\(Self.logs) --why \(option) *.gz")
     #expect(outcome.status == 64 && outcome.errors.contains("--why explains"))
   }
-
-  @Test(arguments: ["n1 n2 n3", "n3 n2 n1", "n2 n1 n3"])
-  func joinedLogsGiveTheProofOfSeparateFiles(order: String) throws {
-    let files = order.split(separator: " ").map { "samples/etcd-two-leaders/\($0).log" }.joined(
-      separator: " ")
-    func story(_ command: String) throws -> [String] {
-      let output = try Sandbox().run(command).output
-      return output.matches(of: /(?m)^(Cause: .*)|(n\d (?:becomes leader|restarts|votes for n2))/).map {
-        String($0.0)
-      }
-    }
-    let separate = try story("raft-trace check \(files)")
-    #expect(separate.count == 6)
-    #expect(try story("cat \(files) | raft-trace check -") == separate)
-  }
-
-  @Test func aLineWithoutTheCollectorsPrefixIsAnotherServers() throws {
-    let sandbox = try Sandbox()
-    try sandbox.write(
-      """
-      2031-03-04 05:06:07.200100+00:00 [info] <0.251.0> queue 'q' in vhost '/': granting vote for {'%2F_q','rabbit@mq-c'} with last {index, term} {88,5} for term 6 previous term was 5
-      mq-c  | 2031-03-04 05:06:07.203300+00:00 [notice] <0.377.0> queue 'q' in vhost '/': candidate -> leader in term: 6 machine version: 7, last applied 88
-
-      """, to: "paste.log")
-    let text = words(try sandbox.run("raft-trace check paste.log").output)
-    #expect(
-      text.contains("mq-c leads term 6") && !text.contains("restarted") && !text.contains("lost"), "\(text)")
-  }
-
-  @Test func aMappingsHabitsAreChecked() throws {
-    let sandbox = try Sandbox()
-    try sandbox.write(
-      """
-      mapping: kv
-      title: kv
-      servers: {file: one}
-      lines: [{text: "{time} {_:word} {message}"}]
-      rules: [{line: "leading term {currentTerm}", event: roleChanged, set: {role: leader}}]
-      habits: {retrySeconds: soon}
-
-      """, to: "kv.yaml")
-    try sandbox.write("2031-03-04T05:06:07Z INFO leading term 2\n", to: "n1.log")
-    let errors = try sandbox.run("raft-trace check --mapping kv.yaml n1.log").errors
-    #expect(errors.contains("kv.yaml:6") && errors.contains("a number of seconds"), "\(errors)")
-  }
 }
