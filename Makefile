@@ -31,7 +31,7 @@ PROGRAM = $(if $(RAFT_TRACE),,release)
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-all unoptimized compiled-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-live-loops test-spark spark-tools test-go go-tools test-printing printing-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-all unoptimized compiled-tests compiled-quick-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-live-loops test-spark spark-tools test-go go-tools test-printing printing-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
 unoptimized: dependencies
 	$(SWIFT) build $(SWIFT_FLAGS) $(UNOPTIMIZED) --product raft-trace
@@ -51,8 +51,13 @@ demo: unoptimized
 compiled-tests: unoptimized
 	$(SWIFT) build $(SWIFT_FLAGS) $(UNOPTIMIZED) --product raft-tracePackageTests
 
+# A file of command tests whose suite is long would only be skipped, so it is not compiled.
+compiled-quick-tests: unoptimized
+	RAFT_TRACE_OMITTED_TESTS="$$(cd Tests/CommandTests && grep -rl '^@Suite(.*\.long' -- * | sort | xargs)" \
+	  $(SWIFT) build $(SWIFT_FLAGS) $(UNOPTIMIZED) --product raft-tracePackageTests
+
 # The Swift tests of every stage, the samples and the README's commands, each with few inputs.
-test: compiled-tests
+test: $(if $(filter 1,$(LONG_TESTS)),compiled-tests,compiled-quick-tests)
 	Tests/with-progress $(DEMO)/raft-tracePackageTests.xctest $(TESTING)
 
 # Everything at full size, on the program that is shipped.

@@ -22,6 +22,10 @@ let quickRunner: [Target] =
     [.executableTarget(name: "QuickRunner", dependencies: [.target(name: $0)], path: "Tests/QuickRunner")]
   } ?? []
 
+/// The files of CommandTests that `make test` does not compile, because it would skip all their tests.
+let omittedTests = Context.environment["RAFT_TRACE_OMITTED_TESTS", default: ""].split(separator: " ").map(
+  String.init)
+
 func tuned(_ flags: String...) -> [SwiftSetting] {
   isTuned ? [.unsafeFlags(flags, .when(configuration: .release))] : []
 }
@@ -232,7 +236,7 @@ let package = Package(
     tests("GraphvizLayoutTests", [.target(name: "GraphvizLayout", condition: graphviz)]),
     tests("ExplorerServerTests", checker + ["ExplorerServer", "RaftTraceTestSupport"]),
     // The command tests only run the program, which `swift test` and the Makefile build with them.
-    tests("CommandTests", ["RaftTraceTestSupport"]),
+    tests("CommandTests", ["RaftTraceTestSupport"], exclude: omittedTests),
   ] + quickRunner,
   swiftLanguageModes: [.v6]
 )

@@ -22,6 +22,6 @@ public enum TestScale {
 }
 
 extension Trait where Self == ConditionTrait {
-  /// Marks a test that takes more than a few seconds without optimization, and has no smaller input.
+  /// Marks a test or suite that `make test` skips, because it is slow without optimization.
   public static var long: Self { .enabled(if: TestScale.isFull, "a long test, which `make test-all` runs") }
 }

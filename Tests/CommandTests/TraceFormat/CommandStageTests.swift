@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A command is the same in each form in which a program prints it", .serialized)
+@Suite("A command is the same in each form in which a program prints it", .long, .serialized)
 struct CommandStageTests {
   /// The leader's print and the followers' print of a command.
   ///
@@ -117,7 +117,7 @@ struct CommandStageTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(forms))
+  @Test(arguments: TestScale.sample(forms, quick: 4))
   func `A correct run conforms, and one other command is found`(form: Form) throws {
     let correct = try run(Self.states(form, isFaulty: false))
     #expect(correct.status == 0, "\(correct)")
@@ -125,17 +125,15 @@ struct CommandStageTests {
     #expect(faulty.status == 1 && faulty.words.contains("index 2"), "\(faulty)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("'set x 1'", "'set y 1'"), ("'x+=1'", "'x-=1'"), ("'move a b'", "'move b a'"),
-      ("'set x 1'", "'set x'"),
-      ("'set x 1'", "'SET x 1'"), ("'set x 1'", "'noop'"), ("Put(key='x')", "Get(key='x')"),
-      ("{'Put': {'key': 'x'}}", "{'Get': {'key': 'x'}}"), ("{'x': 1}", "{'y': 1}"), ("{'x': 1}", "{'y': 2}"),
-      ("Put(key='a', value='b')", "{'key': 'b', 'value': 'a'}"),
-      ("Put(key='x', value=5)", "{'key': 'x', 'value': 0}"),
-      ("Put(key='x', value=5)", "{'key': 'x'}"), ("Put(key='x', value=5)", "'Noop'"), ("7", "'noop'"),
-      ("5577006791947779410", "5577006791947779411"), ("'0xdeadbeef'", "'0xcafebabe'"),
-    ]))
+  @Test(arguments: [
+    ("'set x 1'", "'set y 1'"), ("'x+=1'", "'x-=1'"), ("'move a b'", "'move b a'"), ("'set x 1'", "'set x'"),
+    ("'set x 1'", "'SET x 1'"), ("'set x 1'", "'noop'"), ("Put(key='x')", "Get(key='x')"),
+    ("{'Put': {'key': 'x'}}", "{'Get': {'key': 'x'}}"), ("{'x': 1}", "{'y': 1}"), ("{'x': 1}", "{'y': 2}"),
+    ("Put(key='a', value='b')", "{'key': 'b', 'value': 'a'}"),
+    ("Put(key='x', value=5)", "{'key': 'x', 'value': 0}"),
+    ("Put(key='x', value=5)", "{'key': 'x'}"), ("Put(key='x', value=5)", "'Noop'"), ("7", "'noop'"),
+    ("5577006791947779410", "5577006791947779411"), ("'0xdeadbeef'", "'0xcafebabe'"),
+  ])
   func `Different commands among others that agree are a violation`(own: String, other: String) throws {
     let agreed = ["'set z 3'", "Put(key='z', value=3)", "3", "{'z': 3}"]
     let outcome = try run(logs(agreed + [own], agreed + [other]))
@@ -148,42 +146,40 @@ struct CommandStageTests {
     return String(outcome.output.prefix { $0 != " " })
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ["'set x 1'; 'set x 2'; 'set x 3'; 'set x 4'", "'set x 1'; 'set y 2'; 'set y 3'; 'set y 4'"],
-      ["'set x 1'; 'set x 2'; 'set x 3'", "'set x 1'; 'set X 2'; 'set X 3'"],
-      ["P(k='a', v=1); P(k='b', v=3); P(k='c', v=3)", "P(k='a', v=1); P(k='b', v=4); P(k='c', v=4)"],
-      ["P(k='x', v=1); P(k='x', v=2); P(k='x', v=3)", "{k: x, v: 1}; {k: y, v: 2}; {k: y, v: 3}"],
-      ["Set(key='x'); Set(key='z')", "Set(key='x'); SetNX(key='z')"],
-      ["Add(n=1); AddServer(n=4)", "Add(n=1); Add(n=4)"],
-      ["Put(k='x'); Put(k='y'); Put(k='z')", "{op: put, k: x}; {op: put, k: y}; {op: delete, k: z}"],
-      ["'x<1'; 'x<2'", "'x<1'; 'x>2'"],
-      ["{q: 'x<1'}; {q: 'x<2'}; {q: 'x<3'}", "{q: 'x<1'}; {q: 'x>2'}; {q: 'x>3'}"],
-      ["'set x a'; 'set z $'", "'set x a'; 'set z #'"],
-      ["'rm a'; 'rm a.txt'", "'rm a'; 'rm txt'"],
-      ["[1, 2]; [3, 4, 0]", "[1, 2]; [3, 4]"],
-      ["['a']; ['c', 'd']", "['a']; ['c']"],
-      ["'x=1'; 'z=0'", "'x=1'; 'z'"],
-      ["'set x a'; 'set z none'", "'set x a'; 'set z null'"],
-      ["{k: x, v: 1}; {k: z, v: '007'}", "{k: x, v: 1}; {k: z, v: '7'}"],
-      ["'put x a'; 'put z hello world'", "'put x a'; 'put z hello'"],
-      ["'incr x'; 'incr z'", "'incr x'; 'incr z 5'"],
-      ["'incr a[1]'; 'incr a[2]'", "'incr a[1]'; 'incr b[2]'"],
-    ]))
+  @Test(arguments: [
+    ["'set x 1'; 'set x 2'; 'set x 3'; 'set x 4'", "'set x 1'; 'set y 2'; 'set y 3'; 'set y 4'"],
+    ["'set x 1'; 'set x 2'; 'set x 3'", "'set x 1'; 'set X 2'; 'set X 3'"],
+    ["P(k='a', v=1); P(k='b', v=3); P(k='c', v=3)", "P(k='a', v=1); P(k='b', v=4); P(k='c', v=4)"],
+    ["P(k='x', v=1); P(k='x', v=2); P(k='x', v=3)", "{k: x, v: 1}; {k: y, v: 2}; {k: y, v: 3}"],
+    ["Set(key='x'); Set(key='z')", "Set(key='x'); SetNX(key='z')"],
+    ["Add(n=1); AddServer(n=4)", "Add(n=1); Add(n=4)"],
+    ["Put(k='x'); Put(k='y'); Put(k='z')", "{op: put, k: x}; {op: put, k: y}; {op: delete, k: z}"],
+    ["'x<1'; 'x<2'", "'x<1'; 'x>2'"],
+    ["{q: 'x<1'}; {q: 'x<2'}; {q: 'x<3'}", "{q: 'x<1'}; {q: 'x>2'}; {q: 'x>3'}"],
+    ["'set x a'; 'set z $'", "'set x a'; 'set z #'"],
+    ["'rm a'; 'rm a.txt'", "'rm a'; 'rm txt'"],
+    ["[1, 2]; [3, 4, 0]", "[1, 2]; [3, 4]"],
+    ["['a']; ['c', 'd']", "['a']; ['c']"],
+    ["'x=1'; 'z=0'", "'x=1'; 'z'"],
+    ["'set x a'; 'set z none'", "'set x a'; 'set z null'"],
+    ["{k: x, v: 1}; {k: z, v: '007'}", "{k: x, v: 1}; {k: z, v: '7'}"],
+    ["'put x a'; 'put z hello world'", "'put x a'; 'put z hello'"],
+    ["'incr x'; 'incr z'", "'incr x'; 'incr z 5'"],
+    ["'incr a[1]'; 'incr a[2]'", "'incr a[1]'; 'incr b[2]'"],
+  ])
   func `A divergence after entries that agree is a violation`(commands: [String]) throws {
     #expect(try verdict(commands) == "VIOLATES")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ["'set x 1'; 'set x 2'", "'set x 1'; 'set x 2'", "'set y 1'; 'set y 2'"],
-      ["P(k='x', v=1); P(k='x', v=2)", "{k: x, v: 1}; {k: x, v: 2}", "{k: y, v: 1}; {k: y, v: 2}"],
-      ["P(k='x', v=1); P(k='y', v=2)", "P(k='x', v=3); P(k='y', v=4)", "P(k='x', v=5); P(k='y', v=6)"],
-      ["{client: 1, seq: 1}; {client: 1, seq: 2}", "{client: 2, seq: 1}; {client: 2, seq: 2}"],
-      ["AddVoter(id=4); AddVoter(id=5)", "RemoveVoter(id=4); RemoveVoter(id=5)"],
-      ["55770067; 86746652", "40372007; 39165896", "61294846; 63348247"],
-      ["'x<1'", "'x>1'"],
-    ]))
+  @Test(arguments: [
+    ["'set x 1'; 'set x 2'", "'set x 1'; 'set x 2'", "'set y 1'; 'set y 2'"],
+    ["P(k='x', v=1); P(k='x', v=2)", "{k: x, v: 1}; {k: x, v: 2}", "{k: y, v: 1}; {k: y, v: 2}"],
+    ["P(k='x', v=1); P(k='y', v=2)", "P(k='x', v=3); P(k='y', v=4)", "P(k='x', v=5); P(k='y', v=6)"],
+    ["{client: 1, seq: 1}; {client: 1, seq: 2}", "{client: 2, seq: 1}; {client: 2, seq: 2}"],
+    ["AddVoter(id=4); AddVoter(id=5)", "RemoveVoter(id=4); RemoveVoter(id=5)"],
+    ["55770067; 86746652", "40372007; 39165896", "61294846; 63348247"],
+    ["'x<1'", "'x>1'"],
+  ])
   func `Different values in one notation never conform`(commands: [String]) throws {
     let verdict = try verdict(commands)
     #expect(["INCONCLUSIVE", "VIOLATES"].contains(verdict))
@@ -195,27 +191,25 @@ struct CommandStageTests {
     #expect(try run(Self.states(form, isFaulty: true)).status == 1)
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ["Put[key=x]; Put[key=y]; Remove[key=x]", "PUT x; PUT y; DELETE x"],
-      [
-        "Put { k: 1 }; Put { k: 2 }; CompareAndSwap { k: 3 }",
-        "{t: put, k: 1}; {t: put, k: 2}; {t: cas, k: 3}",
-      ],
-      ["{op: PUT, k: x}; {op: COMPARE_AND_SWAP, k: y}", "{op: put, k: x}; {op: cas, k: y}"],
-      ["'noop'; 'set x 1'; 'set y 1'", "'noop'; '9dd4e461'; '41529076'"],
-      ["Cfg[m=[a, b]]; Cfg[m=[c, a, b]]", "Cfg[m=[a, b]]; Cfg[m=[a, b, c]]"],
-      ["{k: x, t: 1700000000}; {k: y, t: 1700000001}", "{k: x, t: 1700000000}; {k: y, t: 1700000002}"],
-      ["'noop'; 'x=1'", "'noop'; 'c1:7:x=1'"],
-      ["'get x'; 'set x 1'; 'set y 2'", "'get x'; 'set x 1 c7'; 'set y 2 c7'"],
-      ["Get(k='x'); PutCommand(k='y')", "Get(k='x'); PutCommandDto(k='y')"],
-      ["{k: x, v: 1}; {k: y, v: NaN}", "{k: x, v: 1}; {k: y, v: null}"],
-      ["{k: x, v: 1}; {k: y, v: undefined}", "{k: x, v: 1}; {k: y}"],
-      ["{k: x, v: a}; {k: y, v: Color.RED}", "{k: x, v: a}; {k: y, v: RED}"],
-      ["[put x 1]; [put y 1000000]", "[put x 1]; [put y 1e+06]"],
-      ["{k: x, v: 1}; {k: y, v: (1, 2)}", "{k: x, v: 1}; {k: y, v: [1, 2]}"],
-      ["'get x'; b'set y'", "'get x'; 'c2V0IHk='"],
-    ]))
+  @Test(arguments: [
+    ["Put[key=x]; Put[key=y]; Remove[key=x]", "PUT x; PUT y; DELETE x"],
+    [
+      "Put { k: 1 }; Put { k: 2 }; CompareAndSwap { k: 3 }", "{t: put, k: 1}; {t: put, k: 2}; {t: cas, k: 3}",
+    ],
+    ["{op: PUT, k: x}; {op: COMPARE_AND_SWAP, k: y}", "{op: put, k: x}; {op: cas, k: y}"],
+    ["'noop'; 'set x 1'; 'set y 1'", "'noop'; '9dd4e461'; '41529076'"],
+    ["Cfg[m=[a, b]]; Cfg[m=[c, a, b]]", "Cfg[m=[a, b]]; Cfg[m=[a, b, c]]"],
+    ["{k: x, t: 1700000000}; {k: y, t: 1700000001}", "{k: x, t: 1700000000}; {k: y, t: 1700000002}"],
+    ["'noop'; 'x=1'", "'noop'; 'c1:7:x=1'"],
+    ["'get x'; 'set x 1'; 'set y 2'", "'get x'; 'set x 1 c7'; 'set y 2 c7'"],
+    ["Get(k='x'); PutCommand(k='y')", "Get(k='x'); PutCommandDto(k='y')"],
+    ["{k: x, v: 1}; {k: y, v: NaN}", "{k: x, v: 1}; {k: y, v: null}"],
+    ["{k: x, v: 1}; {k: y, v: undefined}", "{k: x, v: 1}; {k: y}"],
+    ["{k: x, v: a}; {k: y, v: Color.RED}", "{k: x, v: a}; {k: y, v: RED}"],
+    ["[put x 1]; [put y 1000000]", "[put x 1]; [put y 1e+06]"],
+    ["{k: x, v: 1}; {k: y, v: (1, 2)}", "{k: x, v: 1}; {k: y, v: [1, 2]}"],
+    ["'get x'; b'set y'", "'get x'; 'c2V0IHk='"],
+  ])
   func `A form that only some commands take is not accused`(commands: [String]) throws {
     let verdict = try verdict(commands)
     #expect(["CONFORMS", "INCONCLUSIVE"].contains(verdict))
@@ -264,13 +258,13 @@ struct CommandStageTests {
     #expect(converted.status == 2 && !converted.words.contains("election line"), "\(converted)")
   }
 
-  @Test(arguments: TestScale.sample([false, true]))
+  @Test(arguments: [false, true])
   func `A converted run keeps its verdict`(isFaulty: Bool) throws {
     let lines = Self.states(Self.forms[3], isFaulty: isFaulty)
     #expect(try run(lines, "convert run.log -o run.ndjson", "check run.ndjson").status == (isFaulty ? 1 : 0))
   }
 
-  @Test(arguments: TestScale.sample([false, true]))
+  @Test(arguments: [false, true])
   func `Applied commands are compared in the same way`(isFaulty: Bool) throws {
     let applies = (1...3).flatMap { index in
       [

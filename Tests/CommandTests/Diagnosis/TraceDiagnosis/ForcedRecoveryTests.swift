@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A recovery that is forced on a working cluster puts data at risk, and no other does")
+@Suite("A recovery that is forced on a working cluster puts data at risk, and no other does", .long)
 struct ForcedRecoveryTests {
   private static let recoveries = "Tests/Fixtures/Diagnosis/DisasterRecoveries"
 
@@ -9,13 +9,12 @@ struct ForcedRecoveryTests {
     try Sandbox().run("cd \(Self.recoveries)/\(folder) && raft-trace \(command)").words
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("etcd-force-evicts-majority", "n1 and n3", "still ran"),
-      ("etcd-force-evicts-in-a-loop", "n2 and n3", "still ran"),
-      ("etcd-force-on-killed-leader", "n1 and n2", "still ran"),
-      ("etcd-force-then-others-stopped", "n2 and n3", "probably still ran"),
-    ]))
+  @Test(arguments: [
+    ("etcd-force-evicts-majority", "n1 and n3", "still ran"),
+    ("etcd-force-evicts-in-a-loop", "n2 and n3", "still ran"),
+    ("etcd-force-on-killed-leader", "n1 and n2", "still ran"),
+    ("etcd-force-then-others-stopped", "n2 and n3", "probably still ran"),
+  ])
   func theMembersThatWereLeftBehindAreNamed(folder: String, holders: String, deed: String) throws {
     let text = try report(in: folder)
     #expect(text.hasPrefix("CONFORMS – data is at risk; no safety violation in elections FAULT"), "\(text)")
@@ -24,13 +23,13 @@ struct ForcedRecoveryTests {
     #expect(text.contains("First: Copy the data directory of every member. Do not start or wipe \(holders)"))
   }
 
-  @Test(arguments: TestScale.sample(["n1* n2*", "n2* n3*"]))
+  @Test(arguments: ["n1* n2*", "n2* n3*"])
   func oneEvictedMemberWithALeaderIsEnough(logs: String) throws {
     let text = try report("check --details \(logs)", in: "etcd-force-evicts-majority")
     #expect(text.contains("was told that it is no longer a member, and exited."), "\(text)")
   }
 
-  @Test(.long) func anEvictionNeedsNoCommonClock() throws {
+  @Test func anEvictionNeedsNoCommonClock() throws {
     let folder = "\(Self.recoveries)/etcd-force-evicts-majority"
     let text = try Sandbox().run(
       """
@@ -41,23 +40,21 @@ struct ForcedRecoveryTests {
     #expect(text.contains("Data at risk: n1 and n3"), "\(text)")
   }
 
-  @Test(.long) func aPeriodBeforeTheForcedStartHasNoRisk() throws {
+  @Test func aPeriodBeforeTheForcedStartHasNoRisk() throws {
     let text = try report("check --json --until 2027-01-04T09:00:00Z *", in: "etcd-force-evicts-majority")
     #expect(text.contains("\"verdict\"") && !text.contains("ForcedBesideQuorum"), "\(text)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "etcd-force-then-old-members-return", "etcd-force-after-removal", "etcd-3.4-force-new-cluster",
-      "nomad-peers-file", "nomad-peers-file-on-all", "vault-peers-file",
-    ]))
+  @Test(arguments: [
+    "etcd-force-then-old-members-return", "etcd-force-after-removal", "etcd-3.4-force-new-cluster",
+    "nomad-peers-file", "nomad-peers-file-on-all", "vault-peers-file",
+  ])
   func aRecoveryFromALostQuorumIsNoFault(folder: String) throws {
     let text = try report(in: folder)
     #expect(text.contains("NO FAULT") && !text.contains("at risk"), "\(text)")
   }
 
-  @Test(
-    arguments: TestScale.sample(["device or resource busy", "read-only file system", "permission denied"]))
+  @Test(arguments: ["device or resource busy", "read-only file system", "permission denied"])
   func aRecoveryFileThatRemainsWasApplied(reason: String) throws {
     let sandbox = try Sandbox()
     try sandbox.write(

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("States are read in the styles in which authors print them")
+@Suite("States are read in the styles in which authors print them", .long)
 struct PrintStyleTests {
   struct State {
     let server: Int
@@ -44,7 +44,7 @@ struct PrintStyleTests {
     #expect(faulty.hasPrefix("VIOLATES") && faulty.contains("run.log:16 "), "\(faulty)")
   }
 
-  @Test(.long) func theServerIsAPlainWordBeforeTheFields() throws {
+  @Test func theServerIsAPlainWordBeforeTheFields() throws {
     try expectRead { s in
       "INFO Deck : tcp://\(s.server) after tick role=\(s.word) term=\(s.term) voted_for=tcp://\(s.vote) commit=\(s.commit) log=\(s.log)"
     }
@@ -109,7 +109,7 @@ struct PrintStyleTests {
     }
   }
 
-  @Test(.long) func initialsAreAGuess() throws {
+  @Test func initialsAreAGuess() throws {
     func line(_ s: State) -> String {
       "[S\(s.server)] t=\(s.term) s=\(s.word) vf=\(s.vote) ci=\(s.commit) lli=\(s.last) llt=\(min(s.last, 1))"
     }

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A program's own records are read as it prints them, or named as unread", .serialized)
+@Suite("A program's own records are read as it prints them, or named as unread", .long, .serialized)
 struct PrintedRecordTests {
   private static let lostEntry =
     "VIOLATES LeaderCompleteness – committed entry 2 is missing from the leader of term 2"
@@ -19,42 +19,37 @@ struct PrintedRecordTests {
     return try sandbox.run(command)
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("go-struct", staleVote), ("java-object", staleVote), ("node-object", staleVote),
-      ("python-dataclass", staleVote),
-      ("rust-debug", staleVote), ("rust-pretty", staleVote), ("candidate-in-term-zero", "CONFORMS"),
-      ("first-entry-is-no-sentinel", "CONFORMS"), ("pre-vote-is-printed-as-candidate", "CONFORMS"),
-      ("prefix-hides-the-server", "CONFORMS"),
-      ("any-text-is-taken-for-entries", "INCONCLUSIVE – the field “log” could not be read"),
-      ("command-text-changes-the-log", "CONFORMS"), ("last-state-is-cut", "CONFORMS"),
-      ("command-is-compared-in-part", "VIOLATES"), ("one-compacted-log-hides-all", "VIOLATES"),
-      ("one-wrong-term-hides-all-terms", "VIOLATES"), ("state-dropped-without-a-word", "VIOLATES"),
-      ("states-behind-a-collector", "VIOLATES LeaderCompleteness"),
-      ("unread-value-conforms", "VIOLATES LeaderCompleteness"),
-      ("distinct-servers-merged-b", "VIOLATES ElectionSafety"),
-      ("prints-run-together-b", "VIOLATES ElectionSafety"),
-    ]))
+  @Test(arguments: [
+    ("go-struct", staleVote), ("java-object", staleVote), ("node-object", staleVote),
+    ("python-dataclass", staleVote),
+    ("rust-debug", staleVote), ("rust-pretty", staleVote), ("candidate-in-term-zero", "CONFORMS"),
+    ("first-entry-is-no-sentinel", "CONFORMS"), ("pre-vote-is-printed-as-candidate", "CONFORMS"),
+    ("prefix-hides-the-server", "CONFORMS"),
+    ("any-text-is-taken-for-entries", "INCONCLUSIVE – the field “log” could not be read"),
+    ("command-text-changes-the-log", "CONFORMS"), ("last-state-is-cut", "CONFORMS"),
+    ("command-is-compared-in-part", "VIOLATES"), ("one-compacted-log-hides-all", "VIOLATES"),
+    ("one-wrong-term-hides-all-terms", "VIOLATES"), ("state-dropped-without-a-word", "VIOLATES"),
+    ("states-behind-a-collector", "VIOLATES LeaderCompleteness"),
+    ("unread-value-conforms", "VIOLATES LeaderCompleteness"),
+    ("distinct-servers-merged-b", "VIOLATES ElectionSafety"),
+    ("prints-run-together-b", "VIOLATES ElectionSafety"),
+  ])
   func `States need no option`(name: String, opening: String) throws {
     let outcome = try run("raft-trace check run.log", on: name)
     #expect(outcome.words.hasPrefix(opening), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("faithful-restart-is-blamed", 12), ("restart-is-invented", 9), ("victim-is-blamed", 12),
-    ]))
+  @Test(arguments: [("faithful-restart-is-blamed", 12), ("restart-is-invented", 9), ("victim-is-blamed", 12)])
   func `The wrong step is marked`(name: String, line: Int) throws {
     let outcome = try run("raft-trace check run.log", on: name)
     #expect(outcome.status == 1 && outcome.output.contains("\n> run.log:\(line) "), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("appends-under-own-names", 1), ("applied-entry-shown-by-term", 1), ("messages-in-another-envelope", 1),
-      ("printed-apply-message", 1), ("printed-rpc-structs", 1), ("conforms-over-unread-applies-b", 1),
-      ("envelope-taken-for-a-command", 0),
-    ]))
+  @Test(arguments: [
+    ("appends-under-own-names", 1), ("applied-entry-shown-by-term", 1), ("messages-in-another-envelope", 1),
+    ("printed-apply-message", 1), ("printed-rpc-structs", 1), ("conforms-over-unread-applies-b", 1),
+    ("envelope-taken-for-a-command", 0),
+  ])
   func `Steps and messages are read from their fields, also by a draft`(name: String, status: Int) throws {
     for command in [
       "check --trust-guess run.log",
@@ -87,11 +82,10 @@ struct PrintedRecordTests {
           .0) + " " + options, lines)
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ["Id": "rank"], ["CurrentTerm": "era"], ["Log:": "Journal:"], ["CommitIndex": "settled"],
-      ["Id": "rank", "VotedFor": "ballot", "Log:": "Journal:"],
-    ]))
+  @Test(arguments: [
+    ["Id": "rank"], ["CurrentTerm": "era"], ["Log:": "Journal:"], ["CommitIndex": "settled"],
+    ["Id": "rank", "VotedFor": "ballot", "Log:": "Journal:"],
+  ])
   func `The suggested command reads the fields of states`(names: [String: String]) throws {
     let text = names.reduce(try PackageFile.text("Tests/Fixtures/Input/PrintedRecords/go-struct.log")) {
       $0.replacing($1.key, with: $1.value)
@@ -112,46 +106,43 @@ struct PrintedRecordTests {
     #expect(outcome.status == 2 && outcome.words.contains("“cdx” was not found"), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      (
-        ["node=a term=1 role=leader log=[1 1] commit=2", "node=c term=2 role=leader log=[] commit=2"],
-        "shorter than its commit index"
-      ),
-      (
-        ["id=1 term=1 state=2 log=[] commit=0", "id=2 term=1 state=2 log=[] commit=0"],
-        "Print the roles as words"
-      ),
-      (["id=1 term=1 state=2 commit=0", "id=2 term=1 state=2 commit=0"], "Print the roles as words"),
-    ]))
+  @Test(arguments: [
+    (
+      ["node=a term=1 role=leader log=[1 1] commit=2", "node=c term=2 role=leader log=[] commit=2"],
+      "shorter than its commit index"
+    ),
+    (
+      ["id=1 term=1 state=2 log=[] commit=0", "id=2 term=1 state=2 log=[] commit=0"],
+      "Print the roles as words"
+    ),
+    (["id=1 term=1 state=2 commit=0", "id=2 term=1 state=2 commit=0"], "Print the roles as words"),
+  ])
   func `States that may hide a fault prevent an all-clear`(lines: [String], advice: String) throws {
     let outcome = try run("raft-trace check run.log", lines)
     #expect(outcome.status == 2 && outcome.words.contains(advice), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      [
-        "    raft_test.go:42: S1 term=1 role=leader log=[]",
-        "    raft_test.go:42: S2 term=1 role=leader log=[]",
-      ],
-      [1, 1, 2].map { "Node{id=\($0), term=1, role=LEADER, log=[Entry{term=1, command=[B@7f010\($0)a}]}" },
-    ]))
+  @Test(arguments: [
+    [
+      "    raft_test.go:42: S1 term=1 role=leader log=[]",
+      "    raft_test.go:42: S2 term=1 role=leader log=[]",
+    ],
+    [1, 1, 2].map { "Node{id=\($0), term=1, role=LEADER, log=[Entry{term=1, command=[B@7f010\($0)a}]}" },
+  ])
   func `A tester's prefix and the address of an array hide no state`(lines: [String]) throws {
     let outcome = try run("raft-trace check run.log", lines)
     #expect(outcome.words.hasPrefix("VIOLATES ElectionSafety"), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("reply-keeps-the-arrow", 0), ("pre-vote-only-in-requests", 0), ("reply-without-its-server", 2),
-    ]))
+  @Test(arguments: [
+    ("reply-keeps-the-arrow", 0), ("pre-vote-only-in-requests", 0), ("reply-without-its-server", 2),
+  ])
   func `A reply is a vote only of the server that gave it`(name: String, status: Int) throws {
     let outcome = try run("raft-trace check --trust-guess run.log", on: name)
     #expect(Int(outcome.status) == status, "\(outcome)")
   }
 
-  @Test(.long) func `The suggested command reads a kind of record, and a draft saves it`() throws {
+  @Test func `The suggested command reads a kind of record, and a draft saves it`() throws {
     let text = try PackageFile.text("Tests/Fixtures/Input/PrintedRecords/appends-under-own-names.log")
     let lines = text.split(separator: "\n").map { line in
       String(
@@ -166,10 +157,9 @@ struct PrintedRecordTests {
     #expect(try run("\(draft); raft-trace check --mapping my.yaml run.log", lines).status == 1)
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "check OPTIONS", "formats --draft OPTIONS run.log > my.yaml; raft-trace check --mapping my.yaml",
-    ]))
+  @Test(arguments: [
+    "check OPTIONS", "formats --draft OPTIONS run.log > my.yaml; raft-trace check --mapping my.yaml",
+  ])
   func `A pattern reads states without names`(command: String) throws {
     let options = "--line 'state={{server} {term} {role} {log} {commit}}'"
     let lines = ["{1 1 Leader [{1 a} {1 b}] 2}", "{2 1 Follower [{1 a} {1 b}] 0}", "{3 2 Leader [{1 a}] 0}"]
@@ -190,28 +180,27 @@ struct PrintedRecordTests {
     "event=became_leader node=1 term=1", "event=commit node=1 term=1 index=2",
   ]
 
-  @Test(
-    arguments: TestScale.sample([
-      (
-        commitsEntry + ["event=became_leader node=2 term=2", "event=log-truncated node=1 term=2 index=2"],
-        "seems to show truncations, but none was checked"
-      ),
-      (
-        [
-          "event=became_leader node=1 term=1", "event=submitted node=1 term=1 index=2",
-          "event=commit node=1 term=1 index=2", "event=became_leader node=2 term=2",
-          "event=submitted node=2 term=2 index=1",
-        ], "seems to show appends, but none was checked"
-      ),
-      (
-        [
-          "S0 <- S2, requestVote reply:{Term:1 VoteGranted:true}", "S0 became leader in term 1",
-          "S1 became candidate in term 1", "S2 became follower in term 1",
-          "S2 <- S0, currentTerm:1 votedFor:0 args:&{1 0 0 0}",
-          "S2 <- S1, currentTerm:1 votedFor:1 args:&{1 1 0 0}",
-        ], "seems to show a second vote"
-      ),
-    ]))
+  @Test(arguments: [
+    (
+      commitsEntry + ["event=became_leader node=2 term=2", "event=log-truncated node=1 term=2 index=2"],
+      "seems to show truncations, but none was checked"
+    ),
+    (
+      [
+        "event=became_leader node=1 term=1", "event=submitted node=1 term=1 index=2",
+        "event=commit node=1 term=1 index=2", "event=became_leader node=2 term=2",
+        "event=submitted node=2 term=2 index=1",
+      ], "seems to show appends, but none was checked"
+    ),
+    (
+      [
+        "S0 <- S2, requestVote reply:{Term:1 VoteGranted:true}", "S0 became leader in term 1",
+        "S1 became candidate in term 1", "S2 became follower in term 1",
+        "S2 <- S0, currentTerm:1 votedFor:0 args:&{1 0 0 0}",
+        "S2 <- S1, currentTerm:1 votedFor:1 args:&{1 1 0 0}",
+      ], "seems to show a second vote"
+    ),
+  ])
   func `Unread lines prevent an all-clear, and the suggested command finds their fault`(
     lines: [String], reason: String
   ) throws {
@@ -297,11 +286,10 @@ struct PrintedRecordTests {
       try run("raft-trace check \(options) run.log", lines + ["S2 ran c as 1,002"]).words.contains("1002"))
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      #"log="3 entries" commit=1"#, "log=[1, 1, ... 20 more items] commit=1", "log=[1] commit=Pos(1, 2)",
-      "log=[1] commit=1,001",
-    ]))
+  @Test(arguments: [
+    #"log="3 entries" commit=1"#, "log=[1, 1, ... 20 more items] commit=1", "log=[1] commit=Pos(1, 2)",
+    "log=[1] commit=1,001",
+  ])
   func `An unreadable value is cited, and nothing conforms`(fields: String) throws {
     let lines = ["node=a term=1 role=leader log=[1] commit=1", "node=b term=1 role=follower \(fields)"]
     let outcome = try run("raft-trace check run.log", lines)
@@ -350,7 +338,7 @@ struct PrintedRecordTests {
         .status != 1)
   }
 
-  @Test(arguments: TestScale.sample(["minimize --output-format logs", "check", "convert"]))
+  @Test(arguments: ["minimize --output-format logs", "check", "convert"])
   func `Redaction covers structured commands and groups`(command: String) throws {
     let lines = [("n1", "leader", "mallard"), ("n2", "follower", "widgeon")].map {
       "{'node': '\($0)', 'group': 'payroll', 'term': 1, 'role': '\($1)', 'log': [(1, {'account': '\($2)'})], 'commit': 1}"

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("One print finds the bug or the stall in public programs")
+@Suite("One print finds the bug or the stall in public programs", .long)
 struct PublicProgramTests {
   /// A model-labelled run.
   struct Run: Decodable, CustomTestStringConvertible {
@@ -23,7 +23,7 @@ struct PublicProgramTests {
     return try JSONDecoder().decode([Run].self, from: Data(contentsOf: index))
   }
 
-  @Test(.long, arguments: try TestScale.sample(runs(), quick: 2))
+  @Test(arguments: try TestScale.sample(runs(), quick: 2))
   func theReportIsRight(run: Run) throws {
     let sandbox = try Sandbox()
     let first = try sandbox.run("gzip -dc \(Self.folder)/\(run.file) > run.log && raft-trace check run.log")

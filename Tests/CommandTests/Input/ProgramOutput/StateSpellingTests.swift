@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("States are read in the words that their authors print", .serialized)
+@Suite("States are read in the words that their authors print", .long, .serialized)
 struct StateSpellingTests {
   private typealias State = (id: Int, term: Int, role: String, vote: Int, commit: Int, log: [Int])
 
@@ -58,7 +58,7 @@ struct StateSpellingTests {
     "Node #ID state:\n  role: #ROLE\n  term: #TERM\n  voted_for: #VOTE\n  commit_index: #COMMIT\n  log: #LOG",
   ]
 
-  @Test(arguments: TestScale.sample(forms), [false, true])
+  @Test(arguments: forms, [false, true])
   func `Each form gives the verdict, from the vote and the commit index too`(form: String, isFaulty: Bool)
     throws
   {
@@ -67,14 +67,13 @@ struct StateSpellingTests {
     #expect(outcome.words.contains("as vote") && outcome.words.contains("as commit index"), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], wants to commit 7",
-      "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], leader commit 7",
-      "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], will commit 7",
-      "node 3 lost leader, term 2, voted for 2, commit index 0",
-      "node 3 follows leader 2, term 2, voted for 2, commit index 0",
-    ]))
+  @Test(arguments: [
+    "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], wants to commit 7",
+    "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], leader commit 7",
+    "node 3 is follower, term 2, voted for 2, log: [{Term:1 Command:41}], will commit 7",
+    "node 3 lost leader, term 2, voted for 2, commit index 0",
+    "node 3 follows leader 2, term 2, voted for 2, commit index 0",
+  ])
   func `Words about a message or another server are no part of the state`(line: String) throws {
     var all = lines(Self.forms[1], isFaulty: false)
     all.insert(line, at: 13)
@@ -103,7 +102,7 @@ struct StateSpellingTests {
     #expect(outcome.status == 2 && outcome.words.contains("“commit index” could not be read"), "\(outcome)")
   }
 
-  @Test(.long) func `Doubtful states get no advice on mappings or hosts`() throws {
+  @Test func `Doubtful states get no advice on mappings or hosts`() throws {
     let numbered = lines("node=#ID term=#TERM role=#ROLE vote=#VOTE commit=#COMMIT log=#LOG", isFaulty: false)
       .map {
         $0.replacing("follower", with: "0").replacing("candidate", with: "1").replacing("leader", with: "2")

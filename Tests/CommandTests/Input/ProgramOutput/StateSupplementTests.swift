@@ -1,7 +1,8 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A printed state may list its voters, its followers' indices and its snapshot's term", .serialized)
+@Suite(
+  "A printed state may list its voters, its followers' indices and its snapshot's term", .long, .serialized)
 struct StateSupplementTests {
   private func run(_ lines: [String], _ command: String = "check") throws -> Sandbox.Outcome {
     let sandbox = try Sandbox()
@@ -23,13 +24,12 @@ struct StateSupplementTests {
     return (starts + steps + ends).map { "node=n\($0.server) \($0.state) \(list($0.server))" }
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      #"voters=["n1","n2","n3"]"#, "voters=[1 2 3]", "voters={'n1', 'n2', 'n3'}",
-      "voters=map[n1:{} n2:{} n3:{}]",
-      "voters=[n1:7000 n2:7000 n3:7000]", "config={voters: [n1, n2, n3], learners: [n4, n5]}",
-      "members=[n1,n2,n3,n4,n5] learners=[n4,n5]", "members=[n1,n2,n3]",
-    ]))
+  @Test(arguments: [
+    #"voters=["n1","n2","n3"]"#, "voters=[1 2 3]", "voters={'n1', 'n2', 'n3'}",
+    "voters=map[n1:{} n2:{} n3:{}]",
+    "voters=[n1:7000 n2:7000 n3:7000]", "config={voters: [n1, n2, n3], learners: [n4, n5]}",
+    "members=[n1,n2,n3,n4,n5] learners=[n4,n5]", "members=[n1,n2,n3]",
+  ])
   func `A quorum of the printed voters draws no suspicion`(list: String) throws {
     let outcome = try run(Self.election { _ in list }, "check --complete")
     #expect(outcome.status == 0 && !outcome.words.contains("without a quorum"), "\(outcome)")
@@ -40,19 +40,17 @@ struct StateSupplementTests {
     #expect(outcome.status == 1 && outcome.words.contains("3 of 4 voters"), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample(["voters=[n1,n2,n3,n4,n5]", "voters=[n1,n2,n3] outgoingVoters=[n3,n4,n5]"]))
+  @Test(arguments: ["voters=[n1,n2,n3,n4,n5]", "voters=[n1,n2,n3] outgoingVoters=[n3,n4,n5]"])
   func `The printed voters prove that a quorum is missing`(list: String) throws {
     let outcome = try run(Self.election { _ in list }, "check --complete")
     #expect(outcome.status == 1 && outcome.words.contains("quorum"), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "members=[n1,n2,n3,n4,n5]", "members=[n1,n2,n3,n4,n5,n6]", "config={old: [n1], new: [n3]}",
-      "voters=[{id: n1}, {id: n2}, {id: n3}, {id: n4, learner: true}, {id: n5, learner: true}]",
-      "voters=[n1,n2,n3,n4,n5] newConfig=[n1,n2,n3]", "peers=[0xc000010000 0xc000010010]",
-    ]))
+  @Test(arguments: [
+    "members=[n1,n2,n3,n4,n5]", "members=[n1,n2,n3,n4,n5,n6]", "config={old: [n1], new: [n3]}",
+    "voters=[{id: n1}, {id: n2}, {id: n3}, {id: n4, learner: true}, {id: n5, learner: true}]",
+    "voters=[n1,n2,n3,n4,n5] newConfig=[n1,n2,n3]", "peers=[0xc000010000 0xc000010010]",
+  ])
   func `A list that may have other servers proves nothing`(list: String) throws {
     let lines = Self.election { _ in list }
     let outcome = try run(lines, "check --complete")
@@ -85,16 +83,13 @@ struct StateSupplementTests {
     return followers + indices.map { "node=\(first) term=1 role=leader log=[1,1] commit=0 \($0)" }
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      (0, "nextIndex=[3 3 2] matchIndex=[2 2 1]"), (1, "nextIndex=[3, 3, 2] matchIndex=[2, 2, 1]"),
-      (1, "nextIndex=[0 3 3 2] matchIndex=[0 2 2 1]"),
-      (1, "next_index={2: 3, 3: 2} match_index={2: 2, 3: 1}"),
-      (1, "nextIndex=map[2:3 3:2] matchIndex=map[2:2 3:1]"),
-      (1, "nextIndex={2=3, 3=2} matchIndex={2=2, 3=1}"),
-      (1, "nextIndex=Map(2) { 2 => 3, 3 => 2 } matchIndex=Map(2) { 2 => 2, 3 => 1 }"),
-      (1, "progress={2: {nextIndex: 3, matchIndex: 2}, 3: {nextIndex: 2, matchIndex: 1}}"),
-    ]))
+  @Test(arguments: [
+    (0, "nextIndex=[3 3 2] matchIndex=[2 2 1]"), (1, "nextIndex=[3, 3, 2] matchIndex=[2, 2, 1]"),
+    (1, "nextIndex=[0 3 3 2] matchIndex=[0 2 2 1]"), (1, "next_index={2: 3, 3: 2} match_index={2: 2, 3: 1}"),
+    (1, "nextIndex=map[2:3 3:2] matchIndex=map[2:2 3:1]"), (1, "nextIndex={2=3, 3=2} matchIndex={2=2, 3=1}"),
+    (1, "nextIndex=Map(2) { 2 => 3, 3 => 2 } matchIndex=Map(2) { 2 => 2, 3 => 1 }"),
+    (1, "progress={2: {nextIndex: 3, matchIndex: 2}, 3: {nextIndex: 2, matchIndex: 1}}"),
+  ])
   func `Only a leader's indices are read, without its own slot`(first: Int, indices: String) throws {
     let converted = try run(Self.replication(first: first, [indices]), "convert").output
     let expected =
@@ -127,8 +122,7 @@ struct StateSupplementTests {
     ]
   }
 
-  @Test(
-    arguments: TestScale.sample([("1", "1", false), ("1", "2", true), ("1", "0", false), ("0", "0", false)]))
+  @Test(arguments: [("1", "1", false), ("1", "2", true), ("1", "0", false), ("0", "0", false)])
   func `The first element of a compacted log has the snapshot's term`(
     own: String, installed: String, isWrong: Bool
   )
@@ -155,7 +149,7 @@ struct StateSupplementTests {
     #expect(outcome.status == (term == 1 ? 0 : 1), "\(outcome)")
   }
 
-  @Test(.long) func `A real program's wrong snapshot is the marked step`() throws {
+  @Test func `A real program's wrong snapshot is the marked step`() throws {
     let log = "\(PackageFile.root)/Tests/Fixtures/Verdict/Programs/lab-snapterm.log.gz"
     let outcome = try Sandbox().run("raft-trace check --trust-guess '\(log)'")
     #expect(outcome.status == 1 && outcome.output.contains("> lab-snapterm.log.gz:208"), "\(outcome)")

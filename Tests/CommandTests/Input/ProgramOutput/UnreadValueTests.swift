@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A printed value is read or cited, and no part of a container is an entry", .serialized)
+@Suite("A printed value is read or cited, and no part of a container is an entry", .long, .serialized)
 struct UnreadValueTests {
   enum Field: String, CaseIterable { case term, role, vote, log, commit }
 
@@ -120,7 +120,7 @@ struct UnreadValueTests {
     "{x:y}", "...",
   ]
 
-  @Test(.long) func `A violating run with one unreadable field never conforms`() throws {
+  @Test func `A violating run with one unreadable field never conforms`() throws {
     let states = Self.run(isFaulty: true)
     for seed in TestScale.seeds(quick: 14, full: 140) {
       var random = SeededRandom(seed: seed)
@@ -144,7 +144,7 @@ struct UnreadValueTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(Field.allCases), [false, true])
+  @Test(arguments: Field.allCases, [false, true])
   func `An unreadable field of a correct run is cited by line and name`(field: Field, isInAll: Bool) throws {
     let records = Self.run(isFaulty: false).enumerated().map {
       Self.record($1, Notation(), replacing: isInAll || $0 == 5 ? [field: "[Getter]"] : [:])
@@ -179,7 +179,7 @@ struct UnreadValueTests {
       Notation(entry: "'set x <index>'"),
     ]
 
-  @Test(arguments: TestScale.sample(readable))
+  @Test(arguments: TestScale.sample(readable, quick: 4))
   func `A value is read within its wrapper`(notation: Notation) throws {
     let correct = try check(notation, isFaulty: false)
     #expect(correct.status == 0 && !correct.words.contains("sentinel"), "\(correct)")
@@ -204,27 +204,25 @@ struct UnreadValueTests {
         "[Log]", "[size=#]", "Log {}", "{[@], []}", "[[@]]", "[object Object]", "[@, ... 3 more items]",
         "Ring { buf: [@], head: 1 }", "Log { unstable: [@] }", "deque([@], maxlen=2)",
         "Mutex { data: <locked> }",
-      ]))
+      ], quick: 2))
   func `A log that is not shown whole is cited`(log: String) throws {
     let outcome = try check(Notation(log: log), isFaulty: false)
     #expect(outcome.status == 2 && outcome.words.contains("“log” could not be read"), "\(outcome)")
     #expect(try check(Notation(log: log, options: "--field ignore=log"), isFaulty: false).status == 0)
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("b,,leader,[],0", "term"), ("b,2,,[],0", "role"), ("b,2,leader,,0", "log"),
-      ("b,1,follower,[1],", "commit"),
-    ]))
+  @Test(arguments: [
+    ("b,,leader,[],0", "term"), ("b,2,,[],0", "role"), ("b,2,leader,,0", "log"),
+    ("b,1,follower,[1],", "commit"),
+  ])
   func `An empty cell is cited`(row: String, key: String) throws {
     let outcome = try check(["node,term,role,log,commit", "a,1,leader,[1],0", "a,1,leader,[1],1", row])
     #expect(outcome.words.contains("“\(key)” could not be read run.txt:4 "), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("3,1", "role"), ("3,1,,,,", "role"), ("3,1,follower", "vote"), ("3,1,follower,[],0", "vote"),
-    ]))
+  @Test(arguments: [
+    ("3,1", "role"), ("3,1,,,,", "role"), ("3,1,follower", "vote"), ("3,1,follower,[],0", "vote"),
+  ])
   func `A row that ends early is cited`(row: String, key: String) throws {
     let rows = [
       "node,term,role,log,commit,vote", "1,1,candidate,[],0,1", "2,1,follower,[],0,", "1,1,leader,[],0,1",
@@ -240,12 +238,11 @@ struct UnreadValueTests {
     #expect(outcome.status == 2 && outcome.words.contains("“log” could not be read run.txt:4 "), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      (Field.log, "[(1, 'x1'), (-3, 'x2')]"), (.log, "[(1, 'x1'), (0, 'x2')]"),
-      (.log, "[(-3, 'x1'), (1, 'x2')]"),
-      (.commit, "-7"), (.vote, "-5"), (.term, "-1"), (.term, "-4"),
-    ]))
+  @Test(arguments: [
+    (Field.log, "[(1, 'x1'), (-3, 'x2')]"), (.log, "[(1, 'x1'), (0, 'x2')]"),
+    (.log, "[(-3, 'x1'), (1, 'x2')]"),
+    (.commit, "-7"), (.vote, "-5"), (.term, "-1"), (.term, "-4"),
+  ])
   func `A number that no server can have is cited`(field: Field, value: String) throws {
     let states = Self.run(isFaulty: false)
     let records = states.enumerated().map {
@@ -268,13 +265,12 @@ struct UnreadValueTests {
     return records.map { "{id: \($0), term: \($1), role: \($2), votedFor: \($3), log: [], commit: 0}" }
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("''", "'localhost:8001'", "'localhost:8003'"), ("null", "alpha", "gamma"), ("0", "8001", "8003"),
-      ("NO_VOTE", "1", "3"), ("—", "1", "3"), ("keiner", "1", "3"), ("UNSET", "alpha", "gamma"),
-      ("[]", "1", "3"),
-      ("OptionalInt.empty", "OptionalInt[1]", "OptionalInt[3]"),
-    ]))
+  @Test(arguments: [
+    ("''", "'localhost:8001'", "'localhost:8003'"), ("null", "alpha", "gamma"), ("0", "8001", "8003"),
+    ("NO_VOTE", "1", "3"), ("—", "1", "3"), ("keiner", "1", "3"), ("UNSET", "alpha", "gamma"),
+    ("[]", "1", "3"),
+    ("OptionalInt.empty", "OptionalInt[1]", "OptionalInt[3]"),
+  ])
   func `Votes are read in the program's own words`(none: String, first: String, third: String) throws {
     let correct = try check(Self.election(none: none, first: first, third: third, isFaulty: false))
     #expect(correct.status == 0, "\(correct)")
@@ -307,10 +303,9 @@ struct UnreadValueTests {
     #expect(outcome.status == 0, "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "Observer", "StateObserver", "Learner", "NON_VOTER", "PreCandidate", "Shutdown", "STATE_SHUTDOWN",
-    ]))
+  @Test(arguments: [
+    "Observer", "StateObserver", "Learner", "NON_VOTER", "PreCandidate", "Shutdown", "STATE_SHUTDOWN",
+  ])
   func `The other roles of libraries are read`(role: String) throws {
     let first = Self.record(State(3, 0, role, nil, [], 0), Notation())
     let outcome = try check([first] + Self.run(isFaulty: false).map { Self.record($0, Notation()) })
@@ -325,29 +320,24 @@ struct UnreadValueTests {
       Self.run(isFaulty: false).map { Self.record($0, notation, replacing: [.role: value($0)]) })
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("{x: 1}", "{x: 1}"), ("{}", "{'x': 'a'}"), ("map[]", "map[x:1]"), ("[]", "['a']"),
-    ]))
+  @Test(arguments: [("{x: 1}", "{x: 1}"), ("{}", "{'x': 'a'}"), ("map[]", "map[x:1]"), ("[]", "['a']")])
   func `A state machine is no role`(initial: String, later: String) throws {
     let outcome = try checkStates { $0.commit > 0 ? later : initial }
     #expect(outcome.status == 0 && outcome.words.contains("elections were not checked"), "\(outcome)")
     #expect(outcome.words.contains("No role was read: “state”"), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "{code: #}", "[#]", "State(#)", "{}", "[Getter]", "{x: [Object]}", "Mutex { data: <locked> }",
-    ]))
+  @Test(arguments: [
+    "{code: #}", "[#]", "State(#)", "{}", "[Getter]", "{x: [Object]}", "Mutex { data: <locked> }",
+  ])
   func `A state that may hide the role is cited`(value: String) throws {
     let outcome = try checkStates { value.replacing("#", with: "\($0.role.count)") }
     #expect(outcome.status == 2 && outcome.words.contains("If it is the role, print it as"), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("term", "term=? role=leader"), ("role", "term=2 role=?"), ("commit", "term=2 role=leader commit=?"),
-    ]))
+  @Test(arguments: [
+    ("term", "term=? role=leader"), ("role", "term=2 role=?"), ("commit", "term=2 role=leader commit=?"),
+  ])
   func `An unreadable field of an event is cited`(key: String, fields: String) throws {
     let lines = [
       "event=start node=1 commit=4f2a9c status=ok", "event=change node=1 term=1 role=candidate commit=0",
@@ -358,11 +348,10 @@ struct UnreadValueTests {
     #expect(outcome.words.contains("“\(key)” could not be read run.txt:5 "), "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("role", "node 2 became ??? for term 1"), ("vote", "node 2 voted for node [Object] in term 1"),
-      ("term", "node 2 voted for node 3 in term ???"),
-    ]))
+  @Test(arguments: [
+    ("role", "node 2 became ??? for term 1"), ("vote", "node 2 voted for node [Object] in term 1"),
+    ("term", "node 2 voted for node 3 in term ???"),
+  ])
   func `An unreadable word of a guessed sentence is cited`(slot: String, line: String) throws {
     let lines = [
       "node 1 started election for term 1", "node 2 voted for node 1 in term 1",

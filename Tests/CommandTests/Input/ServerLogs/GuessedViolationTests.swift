@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Guessed events get the real check, and a verdict only if they are trusted", .serialized)
+@Suite("Guessed events get the real check, and a verdict only if they are trusted", .long, .serialized)
 struct GuessedViolationTests {
   private static let condition = "if these lines mean what they say"
   private static let header = #"{"format":"raft-trace","version":2,"dialect":{"isGuess":true}}"#
@@ -28,7 +28,7 @@ struct GuessedViolationTests {
         "check", "check <", "check --details", "check --json", "check --output markdown",
         "check --output junit",
         "check --output sarif", "minimize -o small.ndjson", "minimize -o small.ndjson <",
-      ]))
+      ], quick: 2))
   func `A report states the condition and quotes both lines`(command: String) throws {
     let outcome = try sandbox.run("raft-trace \(command) run.log")
     #expect(outcome.status == (command.hasPrefix("check") ? 2 : 0))
@@ -71,7 +71,7 @@ struct GuessedViolationTests {
     #expect(!outcome.output.contains(/hunter2|10\.1\.2\.3/), "\(outcome)")
   }
 
-  @Test(.long) func `Trust gives a verdict, and a minimized trace stays a guess`() throws {
+  @Test func `Trust gives a verdict, and a minimized trace stays a guess`() throws {
     let outcome = try sandbox.run("raft-trace check --trust-guess run.log")
     #expect(outcome.status == 1 && outcome.output.hasPrefix("VIOLATES ElectionSafety"))
     #expect(outcome.words.contains("was guessed") && outcome.words.hasSuffix("--trust-guess run.log"))

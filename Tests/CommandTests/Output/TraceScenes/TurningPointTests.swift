@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Pictures tell a run by its turning points")
+@Suite("Pictures tell a run by its turning points", .long)
 struct TurningPointTests {
   private static let folder = "Tests/Fixtures/Output/TurningPoints"
   private static let sequence = "--view sequence --as svg"

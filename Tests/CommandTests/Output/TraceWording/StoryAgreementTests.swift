@@ -5,7 +5,7 @@ import Testing
 import TraceFormat
 
 /// Reads every output as a user gets it, and compares it with the JSON report and with the trace.
-@Suite("Every output tells one story")
+@Suite("Every output tells one story", .long)
 struct StoryAgreementTests {
   /// The last wrong step of a JSON report.
   private struct WrongStep {
@@ -33,10 +33,10 @@ struct StoryAgreementTests {
     }
   }
 
-  @Test("A sample has one wrong step", .long, arguments: TestScale.sample(try Samples.violatingTraces()))
+  @Test("A sample has one wrong step", arguments: TestScale.sample(try Samples.violatingTraces()))
   func sample(files: String) throws { try expectOneStory(files, Sandbox()) }
 
-  @Test("A mutant has one wrong step", .long, arguments: MutationCatalogue.all.map { $0.name })
+  @Test("A mutant has one wrong step", arguments: MutationCatalogue.all.map { $0.name })
   func mutant(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     let kept = CounterexampleFile(try PackageFile.text("Tests/Goldens/Counterexamples/\(name).txt"))

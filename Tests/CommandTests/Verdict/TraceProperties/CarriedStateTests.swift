@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The rules read carried logs and commit indices where lines say only what changed")
+@Suite("The rules read carried logs and commit indices where lines say only what changed", .long)
 struct CarriedStateTests {
   private static let declared = "--complete --dialect isOrdered=true"
 
@@ -19,7 +19,7 @@ struct CarriedStateTests {
         ("apply-uncommitted", "a applied an entry beyond its commit index"),
         ("snapshot-uncommitted", "a had a snapshot beyond its commit index"),
         ("two-pending-changes", "a began a membership change before the previous one was committed"),
-      ]))
+      ], quick: 2))
   func aWrongStepIsCitedAsWrittenAndProvenIfComplete(name: String, fault: String) throws {
     let written = try report(name, "--dialect isOrdered=true")
     #expect(written.hasPrefix("CONFORMS") && written.contains("Possibly, \(fault)"), "\(written)")
@@ -52,7 +52,7 @@ struct CarriedStateTests {
         ("minority-commit", "11d"),
         // The server writes each commit after its apply.
         ("apply-uncommitted", "7{h;d;};10G"),
-      ]))
+      ], quick: 2))
   func aCorrectRunIsNotDoubted(name: String, edit: String) throws {
     for options in ["", Self.declared] {
       let text = try report(name, options, edit: edit)
@@ -60,7 +60,7 @@ struct CarriedStateTests {
     }
   }
 
-  @Test(.long) func theHistorySaysWhatTheLinesShow() throws {
+  @Test func theHistorySaysWhatTheLinesShow() throws {
     #expect(try !report("joint-new-only").contains("removed"))
     #expect(try report("joint", "--kind cluster").contains("b and c were removed"))
     #expect(try report("joint").contains("removes b and c from the cluster"))

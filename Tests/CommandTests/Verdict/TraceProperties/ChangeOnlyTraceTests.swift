@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Reports on traces that say only what changed")
+@Suite("Reports on traces that say only what changed", .long)
 struct ChangeOnlyTraceTests {
   private static let figure8 = "Tests/Fixtures/Verdict/BorderlineTraces/figure-8-with-bare-starts.ndjson"
   private static let twoEntries = "Tests/Fixtures/Verdict/BorderlineTraces/two-entries-committed.ndjson"
@@ -15,7 +15,7 @@ struct ChangeOnlyTraceTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(["convert", "minimize"]))
+  @Test(arguments: ["convert", "minimize"])
   func aWrittenFileKeepsTheVerdictAndItsAssumption(command: String) throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace \(command) \(Self.twoEntries) -o out.ndjson")

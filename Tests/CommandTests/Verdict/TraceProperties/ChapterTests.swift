@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A correct run is told in chapters")
+@Suite("A correct run is told in chapters", .long)
 struct ChapterTests {
   private static let folder = "Tests/Fixtures/Story/RunsInChapters"
   private static let sample = "samples/partition-and-crash/trace.ndjson"
@@ -17,8 +17,7 @@ struct ChapterTests {
     return outcome.output.replacing(/<[^<>\n]*>/, with: " ").replacing(/\s+/, with: " ")
   }
 
-  @Test(
-    "Each output has the faults, the loss, the recovery and the end", arguments: TestScale.sample(outputs))
+  @Test("Each output has the faults, the loss, the recovery and the end", arguments: outputs)
   func wholeRun(output: String) throws {
     let text = try text("raft-trace \(output) \(Self.sample)")
     let expected = [
@@ -29,7 +28,7 @@ struct ChapterTests {
     for phrase in expected { #expect(text.contains(phrase), "\(phrase) is not in \(text)") }
   }
 
-  @Test("Timestamps change no picture", arguments: TestScale.sample(["svg", "dot", "mmd"]))
+  @Test("Timestamps change no picture", arguments: ["svg", "dot", "mmd"])
   func timestamps(format: String) throws {
     let file = "\(Self.folder)/timestamps.ndjson"
     let timed = try text("cat \(file) | raft-trace render --as \(format) -o - -")
@@ -47,7 +46,7 @@ struct ChapterTests {
     #expect(try Sandbox().run("raft-trace check --fail-on degraded \(file)").status == 1)
   }
 
-  @Test("A test's clean-up is no outage", arguments: TestScale.sample(outputs))
+  @Test("A test's clean-up is no outage", arguments: outputs)
   func cleanUp(output: String) throws {
     let text = try text("raft-trace \(output) \(Self.folder)/clean-up.ndjson")
     #expect(text.contains("At the end ash leads term 1") && text.contains("because the test ends"), "\(text)")
@@ -74,7 +73,7 @@ struct ChapterTests {
 
   @Test(
     "A log that is truncated in several steps has one loss, which stays open in a long run",
-    arguments: TestScale.sample(outputs.dropFirst()))
+    arguments: outputs.dropFirst())
   func longRun(output: String) throws {
     let text = try text(
       "raft-trace \(output) Tests/Fixtures/Verdict/LibraryRuns/noraft-base-fixed-01.ndjson.xz")
@@ -84,7 +83,7 @@ struct ChapterTests {
 
   @Test(
     "The chapters say what the lines show",
-    arguments: TestScale.sample([
+    arguments: [
       ("commit-before-clean-up.ndjson", ["c crashes", "a and b have the 2 committed entries", "c is down"]),
       ("stuck-before-clean-up.ndjson", ["a crashes", "At the end no server leads"]),
       ("learners-in-minority.ndjson", ["c, d and e are cut off"]),
@@ -93,7 +92,7 @@ struct ChapterTests {
       ("etcd-snapshots.ndjson.gz", ["Server 3 installs a snapshot up to entry 15"]),
       ("file-per-server", ["catches up to entry 14, probably by a snapshot", "earlier or later"]),
       ("guessed-states.jsonl", ["drops entries 4–5", "were guessed"]),
-    ]))
+    ])
   func truth(file: String, phrases: [String]) throws {
     let check = "raft-trace check \(Self.folder)/\(file)"
     let report = try Sandbox().run("\(check); \(check) --details").output
@@ -103,10 +102,10 @@ struct ChapterTests {
 
   @Test(
     "A fault hides no warning that it does not explain",
-    arguments: TestScale.sample([
+    arguments: [
       ("stuck-beside-old-leader.ndjson", "Votes were split"),
       ("churn-after-one-crash.ndjson", "kept changing"),
-    ]))
+    ])
   func warnings(file: String, phrase: String) throws {
     #expect(try text("raft-trace check \(Self.folder)/\(file)").contains(phrase))
   }
@@ -125,7 +124,7 @@ struct ChapterTests {
     #expect(text.contains("ash is cut off.") && text.contains("ash is connected again."), "\(text)")
   }
 
-  @Test("A long run has at most five boxes and 25 rows", .long)
+  @Test("A long run has at most five boxes and 25 rows")
   func size() throws {
     let simulate = "raft-trace simulate --seed 2 --max-steps 2000 --servers 5 -o - | raft-trace render -o -"
     let graph = try Sandbox().run("\(simulate) --as dot -").output

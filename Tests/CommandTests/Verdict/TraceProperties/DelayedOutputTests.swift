@@ -2,9 +2,9 @@ import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Late output does not make a correct run look wrong")
+@Suite("Late output does not make a correct run look wrong", .long)
 struct DelayedOutputTests {
-  @Test(.long) func noneViolatesAndAtMostOneInAHundredIsInconclusive() throws {
+  @Test func noneViolatesAndAtMostOneInAHundredIsInconclusive() throws {
     var reorderedCount = 0
     var inconclusive: [String] = []
     for seed in TestScale.seeds(quick: 1, full: 150) {

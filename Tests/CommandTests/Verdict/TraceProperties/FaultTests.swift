@@ -1,22 +1,19 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The headline is the cause, and every output shows the same fault")
+@Suite("The headline is the cause, and every output shows the same fault", .long)
 struct FaultTests {
   private func run(_ command: String, in folder: String) throws -> String {
     try Sandbox().run("cd Tests/Fixtures/Verdict/WrongSteps/\(folder) && raft-trace \(command) 2>&1").words
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      (
-        "headline-accuses-innocent-leader", "LeaderCompleteness – a probably committed an entry", "run.log:13"
-      ),
-      ("stale-commit-with-last-index", "LeaderCompleteness – a committed an entry", "states.jsonl:20"),
-      ("follower-keeps-its-committed-entry", "LogMatching – b voted for a candidate", "states.jsonl:11"),
-      ("heartbeat-hides-a-dropped-entry", "Raft – n2 removed entries", "run.ndjson:27"),
-      ("harmless-repeat-comes-first", "Raft – elm lost an entry", "run.ndjson.gz:1367"),
-    ]))
+  @Test(arguments: [
+    ("headline-accuses-innocent-leader", "LeaderCompleteness – a probably committed an entry", "run.log:13"),
+    ("stale-commit-with-last-index", "LeaderCompleteness – a committed an entry", "states.jsonl:20"),
+    ("follower-keeps-its-committed-entry", "LogMatching – b voted for a candidate", "states.jsonl:11"),
+    ("heartbeat-hides-a-dropped-entry", "Raft – n2 removed entries", "run.ndjson:27"),
+    ("harmless-repeat-comes-first", "Raft – elm lost an entry", "run.ndjson.gz:1367"),
+  ])
   func theHeadlineIsAboutTheStepThatDidTheDamage(folder: String, headline: String, line: String) throws {
     let report = try run("check *", in: folder)
     #expect(report.hasPrefix("VIOLATES \(headline)"), "\(report)")
@@ -28,17 +25,16 @@ struct FaultTests {
     #expect(!report.hasPrefix("VIOLATES") && !report.contains("committed an entry"), "\(report)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("deposed-leader-is-obeyed", "c replaced entries with those of an earlier term's leader"),
-      ("restart-lowers-the-term", "b forgot its term when it restarted"),
-    ]))
+  @Test(arguments: [
+    ("deposed-leader-is-obeyed", "c replaced entries with those of an earlier term's leader"),
+    ("restart-lowers-the-term", "b forgot its term when it restarted"),
+  ])
   func theHeadlinePointsToTheFaultyHandler(folder: String, headline: String) throws {
     let report = try run("check --every-step *", in: folder)
     #expect(report.hasPrefix("VIOLATES") && report.contains("– \(headline)"), "\(report)")
   }
 
-  @Test(arguments: TestScale.sample(["staleRequestIsRejected", "truncateOnlyOnConflict"]))
+  @Test(arguments: ["staleRequestIsRejected", "truncateOnlyOnConflict"])
   func eitherRuleAllowsAFollowerToObeyADeposedLeader(rule: String) throws {
     // The step also stores an entry in a term without a leader.
     let rest = try run("check --every-step --allow \(rule) *", in: "deposed-leader-is-obeyed")
@@ -61,12 +57,10 @@ struct FaultTests {
     #expect(!report.contains(" > "), "\(report)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "check --output json *", "check --output sarif *", "check --output junit *",
-      "check --output markdown *",
-      "render --output-format svg -o - *", "minimize -o /dev/null *",
-    ]))
+  @Test(arguments: [
+    "check --output json *", "check --output sarif *", "check --output junit *", "check --output markdown *",
+    "render --output-format svg -o - *", "minimize -o /dev/null *",
+  ])
   func everyOutputHasTheWordsOfTheHeadline(command: String) throws {
     let output = try run(command, in: "follower-keeps-its-committed-entry")
     #expect(output.contains("b voted for a candidate with a less up-to-date log"), "\(output)")

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The lines of a run decide which habits its program may have")
+@Suite("The lines of a run decide which habits its program may have", .long)
 struct HabitSurveyTests {
   /// Servers a, b and c, which have committed entry 1 under a.
   private static let beginning = """
@@ -48,7 +48,7 @@ struct HabitSurveyTests {
     }
   }
 
-  @Test(.long) func aSecondVoteIsOneIfTheFieldNeverNamesTheLeader() throws {
+  @Test func aSecondVoteIsOneIfTheFieldNeverNamesTheLeader() throws {
     let revote = "\(Self.contest); c 2 follower - 1 [1]; c 2 follower b 1 [1]"
     try expectConforms(revote)
     let answered = """
@@ -93,7 +93,7 @@ struct HabitSurveyTests {
     try expectConforms("\(Self.beginning); \(starts[0]); a 1 leader a 1 [1,1]; \(starts[1])", [""])
   }
 
-  @Test(.long) func aLeaderThatLosesACountedEntryHasNotSavedIt() throws {
+  @Test func aLeaderThatLosesACountedEntryHasNotSavedIt() throws {
     let lost = """
       \(Self.beginning); a 1 leader a 1 [1,1]; b 1 follower a 1 [1,1]; a 1 leader a 2 [1,1]; a 1 follower a 0 [1]
       c 1 follower a 1 [1]; a 2 candidate a 0 [1]
@@ -110,7 +110,7 @@ struct HabitSurveyTests {
     #expect(!report.contains("when it restarted"), "\(report)")
   }
 
-  @Test(.long) func aRepeatedVoteCountsIfNewTermsClearTheField() throws {
+  @Test func aRepeatedVoteCountsIfNewTermsClearTheField() throws {
     // In term 2, b votes for a again, so that c has only its own vote.
     let rivals = """
       \(Self.beginning); a 2 candidate a 1 [1]; c 2 candidate c 1 [1]; a 2 follower a 1 [1]; b 2 follower a 1 [1]
@@ -124,7 +124,7 @@ struct HabitSurveyTests {
     try expectConforms("\(answered); b 3 follower a 1 [1]")
   }
 
-  @Test(arguments: TestScale.sample(["", "restart"]))
+  @Test(arguments: ["", "restart"])
   func aVoteThatEveryRestartLosesIsNotSaved(mark: String) throws {
     let once = "\(Self.beginning); b 1 follower - 0 [1] \(mark); b 1 follower - 1 [1]"
     try expectConforms(once, [""])
@@ -168,7 +168,7 @@ struct HabitSurveyTests {
       isSuspectedAt: 15, saying: ["c probably lost entry 2", "which it had committed", "log is saved"])
   }
 
-  @Test(.long) func aFallWithoutAMarkIsNoRestartIfOthersHaveOne() throws {
+  @Test func aFallWithoutAMarkIsNoRestartIfOthersHaveOne() throws {
     let fall = """
       \(Self.beginning); a 1 leader a 1 [1,1,1]; b 1 follower a 1 [1,1,1]; a 1 leader a 3 [1,1,1]
       b 1 follower a 3 [1,1,1]; b 1 follower a 2 [1,1,1]; b 1 follower a 2 [1,1,1]
@@ -179,7 +179,7 @@ struct HabitSurveyTests {
     try expect(marked, isProvenAt: 14)
   }
 
-  @Test(.long) func oneLatePrintGetsOnlyARemark() throws {
+  @Test func oneLatePrintGetsOnlyARemark() throws {
     let late = """
       \(Self.beginning); b 1 follower a 0 [1]; b 1 follower a 1 [1]; c 1 follower a 0 [1] restart
       """

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A violation in a line that is only partly understood never conforms")
+@Suite("A violation in a line that is only partly understood never conforms", .long)
 struct PartlyReadLineTests {
   private static let election = [
     "node 1 started election for term 1", "node 2 voted for node 1 in term 1",
@@ -14,7 +14,7 @@ struct PartlyReadLineTests {
     return try sandbox.run("raft-trace check --trust-guess \(options) run.log")
   }
 
-  @Test(arguments: TestScale.sample([("3", Int32(1)), ("1", 0)]))
+  @Test(arguments: [("3", Int32(1)), ("1", 0)])
   func aGrantedRequestIsAVote(candidate: String, status: Int32) throws {
     let lines = [
       "node 1 started election for term 1", "node 3 started election for term 1",
@@ -25,7 +25,7 @@ struct PartlyReadLineTests {
     #expect(outcome.status == status, "\(outcome)")
   }
 
-  @Test(arguments: TestScale.sample([("two", "", Int32(2)), ("one", "", 0), ("two", "--first-index 0", 1)]))
+  @Test(arguments: [("two", "", Int32(2)), ("one", "", 0), ("two", "--first-index 0", 1)])
   func twoCommandsForEntryZero(second: String, options: String, status: Int32) throws {
     let applies = [(1, "one", 0), (2, second, 0), (1, "next", 1), (2, "next", 1)].map {
       "node \($0) Applied to State Machine: \($1) at index \($2)"
@@ -34,7 +34,7 @@ struct PartlyReadLineTests {
     #expect(outcome.status == status, "\(outcome)")
   }
 
-  @Test(arguments: TestScale.sample([("2", Int32(2)), ("1", 0)]))
+  @Test(arguments: [("2", Int32(2)), ("1", 0)])
   func aLeaderUnderASecondTag(tag: String, status: Int32) throws {
     let outcome = try check([
       "[1] T4 Follower -> Candidate", "[1] Candidate -> Leader", "[\(tag)] state=Leader term=4",
@@ -50,10 +50,9 @@ struct PartlyReadLineTests {
     #expect(outcome.status == status, "\(outcome)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      (3, "", Int32(2)), (3, "--dialect isComplete=true", 1), (3, "--every-step", 1), (4, "", 0),
-    ]))
+  @Test(arguments: [
+    (3, "", Int32(2)), (3, "--dialect isComplete=true", 1), (3, "--every-step", 1), (4, "", 0),
+  ])
   func aPrintedCommitOfAnEarlierTerm(index: Int, options: String, status: Int32) throws {
     let lines = [
       #"{"type":"ELECTION_START","node_id":"node2","term":5,"last_log_index":3}"#,

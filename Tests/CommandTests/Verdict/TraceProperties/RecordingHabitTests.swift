@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A habit of recording neither accuses a program nor excuses one")
+@Suite("A habit of recording neither accuses a program nor excuses one", .long)
 struct RecordingHabitTests {
   private func run(_ command: String, in folder: String) throws -> String {
     try Sandbox().run("cd Tests/Fixtures/Verdict/RecordingHabits/\(folder) && \(command) 2>&1").output
@@ -9,10 +9,9 @@ struct RecordingHabitTests {
         /\s+/, with: " ")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      "counted-batch-keeps-old-entries", "vote-written-before-step-down",
-    ]))
+  @Test(arguments: [
+    "counted-batch-keeps-old-entries", "vote-written-before-step-down",
+  ])
   func aCorrectRunConforms(folder: String) throws {
     for option in ["", "--complete"] {
       let report = try run("raft-trace check \(option) *", in: folder)
@@ -20,28 +19,26 @@ struct RecordingHabitTests {
     }
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("healthy-group-weakens-verdict", 8), ("later-line-erases-figure-8", 18),
-      ("received-request-erases-violation", 9),
-    ]))
+  @Test(arguments: [
+    ("healthy-group-weakens-verdict", 8), ("later-line-erases-figure-8", 18),
+    ("received-request-erases-violation", 9),
+  ])
   func aDoubtExcusesNothingElse(folder: String, line: Int) throws {
     let report = try run("raft-trace check *", in: folder)
     #expect(report.hasPrefix("VIOLATES") && report.contains("> trace.ndjson:\(line) "), "\(report)")
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("log-begins-at-entry-0", "counts entries from 0"),
-      ("stale-vote-in-separate-files", "the log with which that leader began"),
-      ("restarts-taken-for-a-backup", "term 6"),
-    ]))
+  @Test(arguments: [
+    ("log-begins-at-entry-0", "counts entries from 0"),
+    ("stale-vote-in-separate-files", "the log with which that leader began"),
+    ("restarts-taken-for-a-backup", "term 6"),
+  ])
   func damageDoesNotConform(folder: String, words: String) throws {
     let report = try run("raft-trace check *", in: folder)
     #expect(!report.hasPrefix("CONFORMS") && report.contains(words), "\(report)")
   }
 
-  @Test(arguments: TestScale.sample(["nothing-persisted-is-recreated", "two-runs-in-one-file"]))
+  @Test(arguments: ["nothing-persisted-is-recreated", "two-runs-in-one-file"])
   func bothReadingsAreNamed(folder: String) throws {
     let report = try run("raft-trace check *", in: folder)
     #expect(
@@ -58,15 +55,14 @@ struct RecordingHabitTests {
     }
   }
 
-  @Test(
-    arguments: TestScale.sample([
-      ("bug-keeps-leading", "VIOLATES ElectionSafety"), ("bug-late-state", "VIOLATES"),
-      ("bug-late-vote", "VIOLATES"),
-      ("bug-header-restart", "a server that restarts must not write one"), ("zero-group", "VIOLATES"),
-      ("ok-entrywise-snap", "CONFORMS"), ("ok-early-each", "CONFORMS"), ("ok-late-oldentry", "CONFORMS"),
-      ("ok-late-apply", "CONFORMS"),
-      ("ok-spare-servers", "Possibly, b became leader without the votes of a quorum"),
-    ]))
+  @Test(arguments: [
+    ("bug-keeps-leading", "VIOLATES ElectionSafety"), ("bug-late-state", "VIOLATES"),
+    ("bug-late-vote", "VIOLATES"),
+    ("bug-header-restart", "a server that restarts must not write one"), ("zero-group", "VIOLATES"),
+    ("ok-entrywise-snap", "CONFORMS"), ("ok-early-each", "CONFORMS"), ("ok-late-oldentry", "CONFORMS"),
+    ("ok-late-apply", "CONFORMS"),
+    ("ok-spare-servers", "Possibly, b became leader without the votes of a quorum"),
+  ])
   func joiningKeepsWhatTheLinesProve(name: String, answer: String) throws {
     let report = try run("raft-trace check \(name).ndjson", in: "joining")
     #expect(report.contains(answer), "\(report)")

@@ -1,11 +1,11 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Runs of public libraries, and what their maintainers accept", .serialized)
+@Suite("Runs of public libraries, and what their maintainers accept", .long, .serialized)
 struct LibraryRunTests {
   private static let folder = "Tests/Fixtures/Verdict/LibraryRuns"
 
-  @Test("Each run gets its label", .long, arguments: PackageFile.names(in: folder) { $0.hasSuffix(".xz") })
+  @Test("Each run gets its label", arguments: PackageFile.names(in: folder) { $0.hasSuffix(".xz") })
   func label(name: String) throws {
     let truth = try JSONValue(PackageFile.text("\(Self.folder)/truth.json"))[name]
     func list(_ key: String) -> [JSONValue] { if case .array(let all)? = truth?[key] { all } else { [] } }
@@ -17,6 +17,6 @@ struct LibraryRunTests {
     #expect(wrong.isEmpty || (marked - 12...marked + 12).contains { wrong.contains(.integer($0)) })
   }
 
-  @Test("Every command says what is allowed and what was not checked", .long)
+  @Test("Every command says what is allowed and what was not checked")
   func transcript() throws { try expectTranscript("Tests/Fixtures/Verdict/LibraryRuns/commands.txt") }
 }
