@@ -200,7 +200,7 @@ struct ServerTimelineBuilder {
   ///
   /// Followers notice that only after a timeout, so its role is unknown for a while before.
   private var silences: [(timeout: Period?, silence: Period)] {
-    claims(.leadershipEnded).compactMap { claim in
+    claims(.leadershipEnded).compactMap { claim -> (timeout: Period?, silence: Period)? in
       guard let end = claim.leadershipEnd, end.reason == .silent, let from = bounds(end.moment).latest
       else { return nil }
       let next = periods.overlapping(Interval(from, .distantFuture)).first { role in
@@ -210,7 +210,9 @@ struct ServerTimelineBuilder {
       let until = next?.during.begin ?? seen.end
       let silence = period(.silent, from, until, isGuess: true, line: end.lines.first)
       let served = max(bounds(end.moment).earliest ?? .distantPast, from - Thresholds.present)
-      let hasLedBefore = seen.time(end.leadership.start) < served
+      let hasLedBefore = periods.overlapping(Interval(served, from)).contains { role in
+        role.condition == .leader && role.during.begin < served
+      }
       return (hasLedBefore ? period(.unknown, served, from, line: nil) : nil, silence)
     }
   }
