@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib.metadata import version
 from pathlib import Path
 from statistics import median
@@ -30,7 +30,7 @@ from inputs import (
     repeated_in_place,
     simulation,
 )
-from measure import Command, first_run, measure, ratio
+from measure import Command, Cost, first_run, measure, ratio
 from runs import lab_prints, membership_changes, printed_states
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -55,6 +55,20 @@ class Setup:
     def few_runs(self) -> int:
         """The runs of a slow command."""
         return min(self.runs, 5)
+
+    def measure(self, commands: Sequence[Command], runs: int) -> tuple[list[Cost], list[str]]:
+        """The costs of the commands, and a cell with our CPU times relative to the baseline's, if one is given."""
+        if self.baseline is None:
+            return measure(commands, runs), []
+        own = [place for place, command in enumerate(commands) if command.words[0] == self.binary]
+        twins = [replace(commands[place], words=[self.baseline, *commands[place].words[1:]]) for place in own]
+        costs = measure([*commands, *twins], runs)
+        ratios = [ratio(costs[place].cpu, twin.cpu) for place, twin in zip(own, costs[len(commands) :], strict=True)]
+        return costs[: len(commands)], [", ".join(f"{value:.2f}×" for value in ratios)]
+
+    def titles(self, *titles: str) -> Row:
+        """The first row of a table whose rows end with the cell of `measure`."""
+        return [*titles, *(["to the baseline"] if self.baseline else [])]
 
     def native(self, steps: int = STEPS) -> list[Path]:
         return [native_trace(self.binary, steps, self.folder)]
@@ -96,9 +110,10 @@ def peers(setup: Setup) -> Iterator[Row]:
         ("check", f"etcd, one repeated TLS error, {size(errors)}", errors, 0, "rg", search),
         ("check", "the 500-line sample", sample, 1, "jq", ["jq", "-c", "."]),
     ]
-    yield ["work", "CPU time", "peak memory", "peer", "peer's CPU time", "ratio"]
+    yield setup.titles("work", "CPU time", "peak memory", "peer", "peer's CPU time", "ratio")
     for subcommand, title, paths, status, name, peer in cases:
-        ours, theirs = measure([Command([setup.binary, subcommand, *paths], status), Command([*peer, *paths])], setup.runs)
+        commands = [Command([setup.binary, subcommand, *paths], status), Command([*peer, *paths])]
+        (ours, theirs), change = setup.measure(commands, setup.runs)
         yield [
             f"`{subcommand}`, {title}",
             milliseconds(ours.cpu),
@@ -106,51 +121,54 @@ def peers(setup: Setup) -> Iterator[Row]:
             name,
             milliseconds(theirs.cpu),
             f"{ratio(ours.cpu, theirs.cpu):.2f}×",
+            *change,
         ]
 
 
 def viewer(setup: Setup) -> Iterator[Row]:
     """CPU time and memory beside lnav, which merges the same logs by time and prints them."""
-    yield ["input", "lnav", "`check`", "`view`", "`view --redact`", "peak memory of `view`"]
+    yield setup.titles("input", "lnav", "`check`", "`view`", "`view --redact`", "peak memory of `view`")
     cases = {"etcd debug logs": ETCD, "NATS, all debug lines repeated": NATS_DEBUG, "etcd, one repeated TLS error": TLS_ERRORS}
     for title, system in cases.items():
         paths = long_logs(system, LOG_MEGABYTES, setup.folder)
         view: list[str | Path] = [setup.binary, "view", "--no-open", "--force", "-o", setup.folder / "viewer.html", *paths]
         commands: list[list[str | Path]] = [["lnav", "-n", *paths], [setup.binary, "check", *paths], view, [*view, "--redact"]]
-        peer, *ours = measure([Command(words) for words in commands], setup.few_runs)
+        (peer, *ours), change = setup.measure([Command(words) for words in commands], setup.few_runs)
         ratios = [f"{ratio(cost.cpu, peer.cpu):.2f}×" for cost in ours]
-        yield [f"{title}, {size(paths)}", milliseconds(peer.cpu), *ratios, f"{max(cost.memory for cost in ours[1:]):.0f} MiB"]
+        memory = max(cost.memory for cost in ours[1:])
+        yield [f"{title}, {size(paths)}", milliseconds(peer.cpu), *ratios, f"{memory:.0f} MiB", *change]
 
 
 def prints(setup: Setup) -> Iterator[Row]:
     """CPU time beside lnav for a log whose meaning is guessed."""
     path = lab_prints(18 * MEGABYTE, setup.folder)
-    ours, peer = measure([Command([setup.binary, "check", path], 2), Command(["lnav", "-n", path])], setup.few_runs)
-    yield ["input", "lnav", "`check`"]
-    yield [f"a lab's debug prints, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×"]
+    (ours, peer), change = setup.measure([Command([setup.binary, "check", path], 2), Command(["lnav", "-n", path])], setup.few_runs)
+    yield setup.titles("input", "lnav", "`check`")
+    yield [f"a lab's debug prints, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×", *change]
 
 
 def states(setup: Setup) -> Iterator[Row]:
     """CPU time beside orjson for printed states."""
     path = printed_states(32 * MEGABYTE, setup.folder)
-    ours, peer = measure([Command([setup.binary, "check", path]), Command([sys.executable, "-c", PARSE, path])], setup.runs)
-    yield ["input", "orjson", "`check`"]
-    yield [f"states with up to 50 entries each, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×"]
+    commands = [Command([setup.binary, "check", path]), Command([sys.executable, "-c", PARSE, path])]
+    (ours, peer), change = setup.measure(commands, setup.runs)
+    yield setup.titles("input", "orjson", "`check`")
+    yield [f"states with up to 50 entries each, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×", *change]
 
 
 def minimizing(setup: Setup) -> Iterator[Row]:
     """Wall time of `minimize` on each faulty run of a library, beside `check` of the same run."""
     folder = ROOT / "Tests/Fixtures/Verdict/LibraryRuns"
     setup.folder.mkdir(parents=True, exist_ok=True)
-    yield ["run", "events", "left", "`minimize`", "ratio to `check`"]
+    yield setup.titles("run", "events", "left", "`minimize`", "ratio to `check`")
     for name, run in json.loads((folder / "truth.json").read_text()).items():
         if run["truth"] == "correct":
             continue
         words = [*(f"--allow={rule}" for rule in run.get("allow", [])), folder / name]
         minimize = Command([setup.binary, "minimize", "--json", "-o", setup.folder / "small.ndjson", *words])
-        ours, check = measure([minimize, Command([setup.binary, "check", *words], status=1)], setup.few_runs)
+        (ours, check), change = setup.measure([minimize, Command([setup.binary, "check", *words], status=1)], setup.few_runs)
         sizes = [f"{json.loads(ours.output)[key]['events']:,}" for key in ("before", "after")]
-        yield [name.split(".")[0], *sizes, milliseconds(ours.wall), f"{ratio(ours.wall, check.wall):.1f}×"]
+        yield [name.split(".")[0], *sizes, milliseconds(ours.wall), f"{ratio(ours.wall, check.wall):.1f}×", *change]
 
 
 def scaling(setup: Setup) -> Iterator[Row]:
@@ -166,19 +184,19 @@ def scaling(setup: Setup) -> Iterator[Row]:
         "`check`, 500 changes of membership, with new names": changes(elects=False, renames=True),
         "`diff`, 1,000 groups": [Command([setup.binary, "diff", trace, trace]) for trace in fleets],
     }
-    yield ["work", "CPU time", "ten times as many", "ratio"]
+    yield setup.titles("work", "CPU time", "ten times as many", "ratio")
     for title, commands in cases.items():
-        few, many = measure(commands, setup.few_runs)
-        yield [title, milliseconds(few.cpu), milliseconds(many.cpu), f"{ratio(many.cpu, few.cpu):.1f}×"]
+        (few, many), change = setup.measure(commands, setup.few_runs)
+        yield [title, milliseconds(few.cpu), milliseconds(many.cpu), f"{ratio(many.cpu, few.cpu):.1f}×", *change]
 
 
 def groups(setup: Setup) -> Iterator[Row]:
     """CPU time for 30,000 elections in many groups and in one."""
-    yield ["work", "10,000 groups", "one group", "ratio"]
+    yield setup.titles("work", "10,000 groups", "one group", "ratio")
     traces = [fleet(10_000, setup.folder), fleet(1, setup.folder, terms=30_000)]
     for subcommand in ("check", "stats"):
-        many, one = measure([Command([setup.binary, subcommand, trace]) for trace in traces], setup.few_runs)
-        yield [f"`{subcommand}`", milliseconds(many.cpu), milliseconds(one.cpu), f"{ratio(many.cpu, one.cpu):.2f}×"]
+        (many, one), change = setup.measure([Command([setup.binary, subcommand, trace]) for trace in traces], setup.few_runs)
+        yield [f"`{subcommand}`", milliseconds(many.cpu), milliseconds(one.cpu), f"{ratio(many.cpu, one.cpu):.2f}×", *change]
 
 
 def cores(setup: Setup) -> Iterator[Row]:
@@ -266,7 +284,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binary", type=Path, help="an optimized raft-trace")
     parser.add_argument("--table", action="append", choices=TABLES, help="print only this table; can be repeated")
-    parser.add_argument("--baseline", type=Path, help="another build, to which simulate and explore are compared")
+    parser.add_argument("--baseline", type=Path, help="another build, whose CPU time is measured in the same run")
     parser.add_argument("--runs", type=int, default=11, help="timed runs of each command (default: %(default)s)")
     parser.add_argument("--inputs", type=Path, default=ROOT / ".build-benchmark/inputs", help="where to keep the inputs")
     parser.add_argument("--models", type=Path, help="folders with MC.tla, MC.cfg and MC.out, for the table 'shortening'")
