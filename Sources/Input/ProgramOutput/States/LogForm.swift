@@ -5,7 +5,7 @@ enum LogForm {
   case commands
   /// A stand-in for each entry, such as an address or Node's `[Entry]`.
   case lengths
-  /// One stand-in for the whole log, such as `[Getter]` or `[size=2]`.
+  /// One stand-in for the whole log, such as `[Getter]` or `[size=2]`, or elements whose indices are unknown.
   case opaque
 
   /// - Parameter logs: the log of each record.

@@ -19,7 +19,7 @@ package struct StatePrint {
   /// What else the code needs; nil if it needs nothing.
   package var requirement: String? {
     switch language {
-    case .go: "import \"log\""
+    case .go: "import \"log\"; if the log holds pointers, print a copy with their values"
     case .python: "import sys"
     case .rust: "derive Debug for the role and the entries"
     case .java: "make the entry a record, or give it toString"

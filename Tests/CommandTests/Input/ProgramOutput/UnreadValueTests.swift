@@ -198,6 +198,24 @@ struct UnreadValueTests {
     #expect(faulty.words.hasPrefix("VIOLATES LeaderCompleteness"), "\(faulty)")
   }
 
+  @Test(arguments: ["", "--every-step"], [true, false])
+  func `Addresses that may begin with a sentinel accuse nobody`(options: String, showsStart: Bool) throws {
+    let short = "log=[0xc0000da180]"
+    let long = "log=[0xc0000da180 0xc0000da2c0]"
+    let start = (1...3).map { "node=\($0) term=0 role=follower vote=-1 commit=0 \(short)" }
+    let run = [
+      "node=1 term=1 role=candidate vote=1 commit=0 \(short)",
+      "node=2 term=1 role=follower vote=1 commit=0 \(short)",
+      "node=3 term=1 role=follower vote=1 commit=0 \(short)",
+      "node=1 term=1 role=leader vote=1 commit=0 \(short)",
+      "node=1 term=1 role=leader vote=1 commit=0 \(long)",
+      "node=2 term=1 role=follower vote=1 commit=0 \(long)",
+      "node=1 term=1 role=leader vote=1 commit=1 \(long)",
+    ]
+    let outcome = try check((showsStart ? start : []) + run, options)
+    #expect(outcome.status == 2 && outcome.words.contains("“log” could not be read"), "\(outcome)")
+  }
+
   @Test(
     arguments: TestScale.sample(
       [

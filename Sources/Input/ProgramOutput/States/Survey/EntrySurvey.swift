@@ -103,11 +103,34 @@ struct EntrySurvey {
   }
 
   private mutating func learnForm(from records: [StateRecord]) {
-    let form = LogForm(records, logs: entries)
+    let printed = LogForm(records, logs: entries)
+    let form = mayHideSentinel(printed, records) ? .opaque : printed
     logs.form = form
     entries = entries.map { log in
       guard let log, form.admits(log) else { return nil }
       return form == .lengths ? log.map { _ in .unread } : log
     }
+  }
+
+  /// Whether the first element of each log may be a sentinel that looks like any entry, so that no index is known.
+  ///
+  /// This leader commits its own entry if the first address is a sentinel, and an older one if it is not:
+  ///
+  ///     role=leader term=1 commit=0 log=[0xc0000da180]
+  ///     role=leader term=1 commit=1 log=[0xc0000da180 0xc0000da2c0]
+  private func mayHideSentinel(_ form: LogForm, _ records: [StateRecord]) -> Bool {
+    guard form == .commands || form == .lengths else { return false }
+    let hasEntryBeforeFirstTerm = zip(records, entries).contains { record, log in
+      let precedesElections = record[.term] == 0 && logs.termShift == 0
+      let looksLikeEntry = form == .lengths || log?.first?.mayBeSentinel == false
+      return precedesElections && looksLikeEntry && log?.isEmpty == false
+    }
+    if hasEntryBeforeFirstTerm { return true }
+    let showsThatAllAreEntries = zip(records, entries).contains { record, log in
+      guard let log else { return false }
+      let commitsAll = record.role == .leader && record[.commitIndex] == log.count
+      return log.isEmpty || commitsAll
+    }
+    return form == .lengths && !showsThatAllAreEntries
   }
 }
