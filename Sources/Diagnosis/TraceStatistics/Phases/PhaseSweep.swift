@@ -114,7 +114,7 @@ struct PhaseSweep {
   private static func earliestBeginning(
     of period: ServerTimeline.Period, after earlier: ArraySlice<ServerTimeline.Period>
   ) -> WallTime {
-    let complaints = earlier.reversed().prefix { [.unreachable, .cutOff].contains($0.condition) }
+    let complaints = earlier.reversed().prefix { [.unreachable, .cutOff, .silent].contains($0.condition) }
     let firstSign = complaints.last?.during.begin ?? period.during.begin
     let office = period.condition == .silent ? earlier.last { $0.condition == .leader && !$0.isGuess } : nil
     let limit = office?.during.end ?? earlier.first?.during.begin ?? firstSign

@@ -105,7 +105,7 @@ struct DoubtfulMomentTests {
   func announcedCommit() throws {
     let notes = try run("announced-commit.ndjson.gz").diagram().scene.notes
     let commit = try #require(notes.first { $0.text.hasPrefix("commits entry 5") })
-    #expect(commit.log?.cells.map(\.isCommitted) == [true])
+    #expect(commit.log?.cells.map(\.isCommitted) == Array(repeating: true, count: 5))
   }
 
   @Test("A follower's reply is drawn with the log that it acknowledges")
