@@ -119,9 +119,13 @@ struct CodeTests {
 
   @Test("Only the command line prints and exits")
   func output() throws {
-    for file in try Self.files(in: "Sources") where !file.path.hasPrefix("Sources/raft-trace/") {
-      let code = file.text.split(separator: "\n").filter { !$0.contains("///") }
-      #expect(!code.contains { $0.contains(" print(") || $0.contains(" exit(") }, "\(file.path)")
+    func printsOrExits(_ text: String) -> Bool {
+      let code = text.split(separator: "\n").filter { !$0.contains("///") }
+      return code.contains { $0.contains(" print(") || $0.contains(" exit(") }
     }
+    for file in try Self.files(in: "Sources") where !file.path.hasPrefix("Sources/raft-trace/") {
+      #expect(!printsOrExits(file.text), "\(file.path)")
+    }
+    #expect(printsOrExits(try PackageFile.text("Sources/raft-trace/RaftTrace.swift")))
   }
 }

@@ -106,6 +106,8 @@ struct DeclarationStageTests {
   @Test func anOptionThatCannotHelpIsNotSuggested() throws {
     let outcome = try run("raft-trace check --dialect coverage=partial run.log")
     #expect(!outcome.output.contains("--every-step"), "\(outcome)")
+    #expect(outcome.status == 0)
+    #expect(commands(in: outcome.output) == ["raft-trace view --dialect coverage=partial run.log"])
   }
 
   @Test(.long) func theProofOutlastsTheRemarks() throws {

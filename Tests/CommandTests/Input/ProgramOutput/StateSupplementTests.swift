@@ -73,7 +73,11 @@ struct StateSupplementTests {
     let lines = Self.election { _ in "" }.map {
       $0 + ($0.contains("leader") ? "voters=[n1,n2]" : $0.contains("candidate") ? "voters=[n1]" : "voters=[]")
     }
-    #expect(try !run(lines, "convert").output.contains("configuration\""))
+    let converted = try run(lines, "convert").output
+    #expect(!converted.contains("configuration\""))
+    let states = try converted.split(separator: "\n").compactMap { try JSONValue(String($0))["after"] }
+    #expect(states.count == lines.count)
+    #expect(states.count { $0["role"]?.text == "leader" } == 3)
   }
 
   private static func replication(first: Int, _ indices: [String]) -> [String] {

@@ -99,6 +99,7 @@ struct LateLogTests {
         "F0506 08:10:30.123456       1 instance.go:290] Error creating leases: open /x: no space left on device",
       ]
     ])
+    #expect(text.hasPrefix("INCONCLUSIVE") && text.contains("all.log has no Raft events."), "\(text)")
     #expect(!text.contains("NO FAULT") && !text.contains("Print the server"))
   }
 

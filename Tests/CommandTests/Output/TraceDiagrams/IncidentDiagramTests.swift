@@ -45,6 +45,8 @@ struct IncidentDiagramTests {
   func bookkeeping() throws {
     let page = try render("--as html", "samples/etcd-leader-killed/*.log")
     #expect(!page.contains(/n\d (is named|logs its name)/))
+    let texts = try ViewerPageData(page: page).trace.list("texts").compactMap(\.text)
+    #expect(texts.contains("n1 becomes leader in term 3"))
   }
 
   @Test("A reply joins the request of its own round")

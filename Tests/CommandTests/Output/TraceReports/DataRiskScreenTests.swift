@@ -72,12 +72,17 @@ struct DataRiskScreenTests {
   @Test(
     .long,
     arguments: [
-      "nomad-rolling-wipe", "nats-rolling-wipe", "etcd-restore", "etcd-force-new-cluster",
-      "nacos-standalone-recreated",
+      ("nomad-rolling-wipe", "NO FAULT n1.global leads term 3."),
+      ("nats-rolling-wipe", "NO FAULT n2 leads"),
+      ("etcd-restore", "NO FAULT n3 leads term 3. An operator restored a backup."),
+      ("etcd-force-new-cluster", "n3 leads term 5. An operator forced a new cluster on n2."),
+      ("nacos-standalone-recreated", "The cluster was re-created."),
     ])
-  func anOrderlyRecoveryEndangersNothing(folder: String) throws {
+  func anOrderlyRecoveryEndangersNothing(folder: String, state: String) throws {
     #expect(try !run("check --json", in: "DisasterRecoveries/\(folder)").output.contains("dataAtRisk"))
-    #expect(try !run(in: "DisasterRecoveries/\(folder)").words.contains("split"))
+    let report = try run(in: "DisasterRecoveries/\(folder)").words
+    #expect(!report.contains("split"))
+    #expect(report.contains(state), "\(report)")
   }
 
   @Test(

@@ -111,6 +111,7 @@ struct PrintAdviceTests {
     for sample in ["nats-double-vote", "etcd-leader-killed"] {
       let outcome = try Sandbox().run("raft-trace check \(options) samples/\(sample)/*.log")
       #expect(!outcome.output.isEmpty && !outcome.words.contains("explain printing"), "\(outcome)")
+      #expect(outcome.output.hasPrefix(options.isEmpty ? "CONFORMS" : "INCONCLUSIVE"), "\(outcome)")
     }
   }
 

@@ -6,10 +6,14 @@ import Testing
 struct FailingCaseTests {
   private static let folder = PackageFile.root + "/Tests/Fixtures/Tools/RunsToMinimize"
 
-  private func failingCase(of file: String, in sandbox: Sandbox) throws -> JSONValue? {
+  private func minimization(of file: String, in sandbox: Sandbox) throws -> JSONValue {
     let outcome = try sandbox.run("raft-trace minimize --json --max-candidates 1 -o small.ndjson \(file)")
     #expect(outcome.status == 0)
-    return try JSONValue(outcome.output)["failingCase"]
+    return try JSONValue(outcome.output)
+  }
+
+  private func failingCase(of file: String, in sandbox: Sandbox) throws -> JSONValue? {
+    try minimization(of: file, in: sandbox)["failingCase"]
   }
 
   @Test(
@@ -53,6 +57,10 @@ struct FailingCaseTests {
   @Test("A step that correct Raft takes too has no case", .long)
   func legalStep() throws {
     let file = PackageFile.root + "/Tests/Fixtures/Verdict/SpecBehaviors/failing-case-for-a-legal-step.out.gz"
-    #expect(try failingCase(of: file, in: Sandbox())?["server"]?.text != "p1")
+    let result = try minimization(of: file, in: Sandbox())
+    #expect(result["failingCase"]?["server"]?.text != "p1")
+    // The wrong step is the election of p3, and not the commit of p1 in state 13.
+    let wrongSteps = result.list("steps").filter { $0["isDeviation"] == .boolean(true) }
+    #expect(wrongSteps.map { $0["state"]?.number } == [12])
   }
 }

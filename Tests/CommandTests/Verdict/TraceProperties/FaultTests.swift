@@ -23,6 +23,7 @@ struct FaultTests {
   @Test func aStateBeforeTheRequestDoesNotDisproveAnAcknowledgement() throws {
     let report = try run("check --every-step *", in: "conflict-precedes-the-request")
     #expect(!report.hasPrefix("VIOLATES") && !report.contains("committed an entry"), "\(report)")
+    #expect(report.hasPrefix("CONFORMS") && report.contains("The check found no wrong step."), "\(report)")
   }
 
   @Test(arguments: [

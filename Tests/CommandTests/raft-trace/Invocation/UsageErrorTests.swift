@@ -32,9 +32,14 @@ struct UsageErrorTests {
 
   @Test(
     "Other inputs do not suggest -o",
-    arguments: TestScale.sample(["missing.log", "pasted.md", "missing.svg -o x.svg"]))
-  func realInput(words: String) throws {
+    arguments: TestScale.sample([
+      ("missing.log", 66, "missing.log: no such file"),
+      ("pasted.md", 65, "pasted.md: found text without any line about Raft"),
+      ("missing.svg -o x.svg", 66, "missing.svg: no such file"),
+    ]))
+  func realInput(words: String, status: Int, error: String) throws {
     let outcome = try Sandbox().run("echo notes > pasted.md; raft-trace render \(Self.trace) \(words)")
     #expect(!outcome.errors.contains("use '-o"), "\(outcome)")
+    #expect(Int(outcome.status) == status && outcome.errors.contains(error), "\(outcome)")
   }
 }

@@ -77,7 +77,9 @@ struct AttemptTests {
       $0.log(3, at: 60, "E | embed: tls: private key does not match public key")
       $0.idle([1, 2, 3], at: 61)
     }
-    #expect(try !reloaded.claims().contains { $0.contains(" down ") })
+    let claims = try reloaded.claims()
+    #expect(!claims.contains { $0.contains(" down ") })
+    #expect(claims.contains("SignOfLife inferred current runs n3"), "\(claims)")
   }
 }
 

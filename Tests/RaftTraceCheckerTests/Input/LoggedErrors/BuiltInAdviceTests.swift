@@ -59,6 +59,8 @@ import Testing
         + advice.repair.filter { !$0.isDestructive }.flatMap { [$0.text] + $0.details }
       #expect(!harmless.contains { text in removals.contains { text.contains($0) } }, "\(place)")
     }
+    let marked = Self.entries.flatMap { $0.advice.repair }.filter(\.isDestructive).map(\.text)
+    #expect(marked.contains { text in removals.contains { text.contains($0) } })
   }
 
   /// `python3 Tests/Clusters repair` and the live test of etcd record the sentences with which they repaired each cluster.

@@ -69,7 +69,10 @@ struct SecretMaskTests {
     let bytes = Array(text.utf8)
     let detail = symbols.detail(bytes.span).map { symbols[$0] }
     let command = symbols.text(of: symbols.payloadTexts.digest(command: bytes.span))
-    for shown in [ReadingError.quote(text), detail, command] { #expect(shown?.contains("SEC") == false) }
+    for shown in [ReadingError.quote(text), detail, command] {
+      #expect(shown?.contains("SEC") == false)
+      #expect(shown?.contains("https://a:[masked]@") == true)
+    }
   }
 
   @Test("Names that differ only in a secret stay different")

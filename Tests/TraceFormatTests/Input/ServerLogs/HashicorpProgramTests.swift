@@ -70,10 +70,13 @@ import Testing
   @Test("Neither stepping down nor initializing Vault ends a process")
   func teardown() throws {
     let end = "core: pre-seal teardown complete"
-    #expect(try Self.lines([Self.follower, end]).last?.contains("stop") == false)
+    let steppingDown = try Self.lines([Self.follower, end])
+    #expect(steppingDown.last?.contains("stop") == false)
+    #expect(steppingDown.last == "2: unmatched: pre-seal teardown complete")
     let again = "storage.raft: initial configuration: index=1"
     let lines = try Self.lines([Self.follower, "core: root token generated", end, again, Self.follower])
     #expect(!lines.contains { $0.contains("stop") || $0.contains("start") })
+    #expect(lines.last == "5: roleChanged server=a:1 role=follower")
   }
 
   @Test("Lines with and without a year are dated alike", arguments: [false, true])

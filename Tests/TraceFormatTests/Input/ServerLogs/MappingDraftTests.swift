@@ -50,18 +50,18 @@ struct MappingDraftTests {
   @Test(
     "Lines that do not prove that their printer leads",
     arguments: [
-      "k8 became leader in term 4, following", "new leader elected: k8 (term 4)",
-      "change leader from none to k8 at term 4",
-      "lost leader k8 in term 4", "waiting to become leader in term 4", "beta is the leader of term 4",
+      ("k8 became leader in term 4, following", true), ("new leader elected: k8 (term 4)", true),
+      ("change leader from none to k8 at term 4", false), ("lost leader k8 in term 4", false),
+      ("waiting to become leader in term 4", false), ("beta is the leader of term 4", false),
     ])
-  func others(_ message: String) throws {
+  func others(_ message: String, reportsElection: Bool) throws {
     let log = { (server: String) in
       (1...9).map { "2026-03-04 05:06:0\($0) INFO \(server) heartbeat timer started" }.joined(separator: "\n")
         + "\n2026-03-04 05:06:10 INFO \(message)\n"
     }
-    #expect(
-      try !events([log("k7"), log("k9")]).contains { $0.contains("role=leader") && !$0.contains("server=k8") }
-    )
+    let events = try events([log("k7"), log("k9")])
+    #expect(!events.contains { $0.contains("role=leader") && !$0.contains("server=k8") })
+    #expect(events == (reportsElection ? ["10: roleChanged server=k8 after.currentTerm=4 role=leader"] : []))
   }
 
   @Test(
@@ -124,7 +124,9 @@ struct MappingDraftTests {
     let log = (1...6).map { term in
       "2026-03-04 05:06:07 INFO [\(term)] granted vote to \(term % 3)\n2026-03-04 05:06:08 INFO [\(term)] became leader\n"
     }
-    #expect(try !draft([log.joined()]).text.contains("[{server}]"))
+    let text = try draft([log.joined()]).text
+    #expect(!text.contains("[{server}]"))
+    #expect(text.contains(#"- line: "INFO [{_:int}] became leader""#), "\(text)")
   }
 
   @Test("A vote for 0 is no vote if no server has that name, and -1 is no index")
@@ -216,7 +218,9 @@ struct MappingDraftTests {
   @Test("A role among the keys of a line on another change is no change of role")
   func otherChange() throws {
     let line = #"{"msg":"commit index changed","node":"k7","raft":{"term":4,"role":"Leader","commit":3}}"#
-    #expect(try events([line + "\n"]).allSatisfy { !$0.contains("roleChanged") })
+    let events = try events([line + "\n"])
+    #expect(events.allSatisfy { !$0.contains("roleChanged") })
+    #expect(events == ["1: committed server=k7 index=3 after.currentTerm=4 after.role=leader"])
   }
 
   @Test("A vote that a key or a named value shows, and that words alone do not prove")

@@ -83,7 +83,9 @@ import Testing
   func wildcardAddress(address: String) throws {
     let symbols = TraceSymbols()
     let events = try TextLogFixtures.events(Self.process(1, address: address), Self.mapping(), symbols)
-    #expect(!symbols.allNames(of: try #require(events.last).server).contains(address))
+    let names = symbols.allNames(of: try #require(events.last).server)
+    #expect(!names.contains(address))
+    #expect(names.contains("east-1"), "\(names)")
   }
 
   @Test("A leader in between whose request is not shown has no term")

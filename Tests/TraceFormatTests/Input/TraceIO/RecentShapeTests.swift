@@ -43,7 +43,8 @@ struct RecentShapeTests {
     let first = Array(earlier.utf8)
     let last = Array(later.utf8)
     for _ in 0..<100 { _ = lines.quotation(of: first.span) }
-    let shown = lines.quotation(of: last.span)
-    #expect(!String(decoding: shown, as: UTF8.self).contains("hunter"))
+    let shown = String(decoding: lines.quotation(of: last.span), as: UTF8.self)
+    #expect(!shown.contains("hunter"))
+    #expect(shown == later.replacing("hunter2xyz", with: "[masked]"))
   }
 }

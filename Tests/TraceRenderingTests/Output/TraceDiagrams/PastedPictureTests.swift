@@ -70,6 +70,7 @@ struct PastedPictureTests {
   func silence() throws {
     let svg = try Self.timeline(Self.lab("commit-beyond-request").result)
     #expect(!svg.contains("silent") && !svg.contains("possibly down"))
+    #expect(svg.contains("n1: leader, term 1") && svg.contains("n3: leader, term 2"))
   }
 
   @Test("A process of several groups is down once, and no terms are promised that its logs lack")
@@ -95,10 +96,9 @@ struct PastedPictureTests {
     arguments: ["etcd-7-kill", "nats-3-kill", "vault-251-sealed"])
   func places(_ recording: String) throws {
     let graph = try Self.graph(recording)
-    #expect(
-      !graph.nodes.indices.flatMap { graph.steps(leadingTo: $0) }.contains {
-        $0.shortLocation.hasPrefix("line ")
-      })
+    let places = graph.nodes.indices.flatMap { graph.steps(leadingTo: $0) }.map(\.shortLocation)
+    #expect(!places.contains { $0.hasPrefix("line ") })
+    #expect(places.contains { $0.contains(".log.gz:") }, "\(places)")
   }
 
   @Test(

@@ -28,6 +28,10 @@ struct SequenceDiagramMermaidTests {
     #expect(!escaped.isEmpty)
     let withoutCodes = escaped.replacing(/#[0-9]+;/, with: "")
     #expect(!withoutCodes.contains(/[;#<\n]|%%|\$\$|^:?(no)?wrap:/))
+    let decoded = escaped.replacing(/#([0-9]+);/) { code in
+      UInt32(code.1).flatMap { Unicode.Scalar($0) }.map { String($0) } ?? ""
+    }
+    #expect(decoded.filter(\.isLetter) == text.filter(\.isLetter))
   }
 
   @Test("Ordinary punctuation stays readable")

@@ -62,6 +62,8 @@ struct StoryPictureTests {
     let pictures = try Pictures("leader-overwrites.ndjson")
     #expect(!pictures.mermaid.contains("activate"))
     #expect(!pictures.graph.contains("on a's AppendEntries"))
+    #expect(pictures.mermaid.contains("Wrong: c truncated its log from index 1"))
+    #expect(pictures.graph.contains("Wrong: c truncated its log from index 1"))
   }
 
   @Test("A leader that removes itself is not drawn as elected again")

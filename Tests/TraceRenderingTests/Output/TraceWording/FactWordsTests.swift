@@ -45,6 +45,7 @@ struct FactWordsTests {
   @Test(arguments: WarningKind.all) func aTestGetsNoAdviceForOperators(_ kind: WarningKind) {
     let text = "\(kind.background(isTest: true)) \(kind.advice(isTest: true))"
     #expect(!text.contains(/\b(host|port|disk|firewall|kernel|volume|director|NTP)/), "\(text)")
+    #expect(kind.background(isTest: true).hasSuffix(".") && kind.advice(isTest: true).hasSuffix("."))
   }
 
   @Test func anOperatorGetsAdviceAboutTheDeployment() {

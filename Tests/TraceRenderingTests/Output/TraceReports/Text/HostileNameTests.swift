@@ -28,6 +28,9 @@ struct HostileNameTests {
     let text = fixture.text() + fixture.wholeText
     #expect(!text.unicodeScalars.contains { $0 != "\n" && VisibleText.isInvisible($0) })
     #expect(!text.contains("\nVIOLATES b"))
+    // A line may be wrapped at a blank within the name.
+    let spelling = VisibleText.name(name).filter { !$0.isWhitespace }
+    #expect(text.filter { !$0.isWhitespace }.contains(spelling), "\(text)")
   }
 
   @Test("they are spelled out")

@@ -82,6 +82,7 @@ struct MinimizationTextTests {
     summary.minimization.conditionStepCount = 2
     let words = MinimizationText(summary).text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(!words.contains("removes the violation") && !words.contains("1-minimal"))
+    #expect(words.hasPrefix("MINIMIZED – 3 steps on 2 servers are left of 467"), "\(words)")
   }
 
   @Test("says so where nothing is smaller")

@@ -112,10 +112,13 @@ struct ReportReplayTests {
 
   @Test(
     "lines of other files, and earlier ones, are not said to come later", arguments: ["n3.log", "all.ndjson"])
-  func notLater(file: String) {
+  func notLater(file: String) throws {
     var fixture = ReportFixture.refuted
     fixture.violations[0].witnesses[1].position = fixture.at(file, file == "n3.log" ? 99 : 25)
     #expect(!fixture.wholeText.contains("Later consequences"))
+    let refutation = try #require(fixture.conformance?.refutations.first)
+    #expect(fixture.report.consequences(of: refutation).isEmpty)
+    #expect(fixture.wholeText.contains("n3 becomes leader in term 1"))
   }
 
   @Test("when both layers pass, one line summarizes the replay")
