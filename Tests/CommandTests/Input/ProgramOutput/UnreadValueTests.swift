@@ -198,22 +198,42 @@ struct UnreadValueTests {
     #expect(faulty.words.hasPrefix("VIOLATES LeaderCompleteness"), "\(faulty)")
   }
 
-  @Test(arguments: ["", "--every-step"], [true, false])
-  func `Addresses that may begin with a sentinel accuse nobody`(options: String, showsStart: Bool) throws {
-    let short = "log=[0xc0000da180]"
-    let long = "log=[0xc0000da180 0xc0000da2c0]"
-    let start = (1...3).map { "node=\($0) term=0 role=follower vote=-1 commit=0 \(short)" }
-    let run = [
-      "node=1 term=1 role=candidate vote=1 commit=0 \(short)",
-      "node=2 term=1 role=follower vote=1 commit=0 \(short)",
-      "node=3 term=1 role=follower vote=1 commit=0 \(short)",
-      "node=1 term=1 role=leader vote=1 commit=0 \(short)",
-      "node=1 term=1 role=leader vote=1 commit=0 \(long)",
-      "node=2 term=1 role=follower vote=1 commit=0 \(long)",
-      "node=1 term=1 role=leader vote=1 commit=1 \(long)",
+  /// A correct run in which the leader of term 1 commits one entry.
+  private static func firstCommit(before short: String, after long: String) -> [String] {
+    (1...3).map { "node=\($0) term=0 role=follower vote=-1 commit=0 log=\(short)" } + [
+      "node=1 term=1 role=candidate vote=1 commit=0 log=\(short)",
+      "node=2 term=1 role=follower vote=1 commit=0 log=\(short)",
+      "node=3 term=1 role=follower vote=1 commit=0 log=\(short)",
+      "node=1 term=1 role=leader vote=1 commit=0 log=\(short)",
+      "node=1 term=1 role=leader vote=1 commit=0 log=\(long)",
+      "node=2 term=1 role=follower vote=1 commit=0 log=\(long)",
+      "node=1 term=1 role=leader vote=1 commit=1 log=\(long)",
     ]
-    let outcome = try check((showsStart ? start : []) + run, options)
+  }
+
+  private static let addresses = firstCommit(before: "[0xc0000da180]", after: "[0xc0000da180 0xc0000da2c0]")
+  private static let commands = firstCommit(before: #"["init"]"#, after: #"["init" "x=1"]"#)
+  private static let compaction =
+    "node=1 term=1 role=leader vote=1 commit=1 log=[0xc0000da2c0] snapshotIndex=1"
+
+  @Test(
+    arguments: [
+      addresses, Array(addresses[3...]), addresses[4...] + [compaction], commands, Array(commands[3...]),
+    ], ["", "--every-step"])
+  func `A log that may hide its sentinel accuses nobody`(lines: [String], options: String) throws {
+    let outcome = try check(lines, options)
     #expect(outcome.status == 2 && outcome.words.contains("“log” could not be read"), "\(outcome)")
+  }
+
+  @Test func `An empty log shows that there is no sentinel, even if a server loses its term`() throws {
+    let later = [
+      #"node=1 term=1 role=leader vote=1 commit=1 log=["x=1" "x=2"]"#,
+      #"node=1 term=1 role=leader vote=1 commit=2 log=["x=1" "x=2"]"#,
+      #"node=2 term=1 role=follower vote=1 commit=1 log=["x=1"]"#,
+      #"node=2 event=restart term=0 role=follower vote=-1 commit=0 log=["x=1"]"#,
+    ]
+    let outcome = try check(Self.firstCommit(before: "[]", after: #"["x=1"]"#) + later, "--every-step")
+    #expect(outcome.status == 1 && outcome.words.contains("> run.txt:12 "), "\(outcome)")
   }
 
   @Test(

@@ -66,7 +66,7 @@ struct PastedPictureTests {
     #expect(!own.isEmpty && own.allSatisfy { $0.log.lastKnownIndex == .zero })
   }
 
-  @Test("A test's violation has no guessed silence")
+  @Test("A test's violation shows both leaders, and neither as possibly down")
   func silence() throws {
     let svg = try Self.timeline(Self.lab("commit-beyond-request").result)
     #expect(!svg.contains("silent") && !svg.contains("possibly down"))

@@ -96,9 +96,7 @@ struct EntrySurvey {
       let hasCommandInTermZero = first.mayBeSentinel && !first.isBlank && first.term == logs.termShift
       guard hasCommandInTermZero else { return false }
       if termZeroHasLeader { return true }
-      let isWhole = record[.logOffset].mayBeAtMost(0)
-      let commitsAll = log.count > 1 && record[.commitIndex] == log.count
-      return record.role == .leader && isWhole && commitsAll
+      return log.count > 1 && Self.commitsEveryElement(record, log)
     }
   }
 
@@ -120,17 +118,21 @@ struct EntrySurvey {
   ///     role=leader term=1 commit=1 log=[0xc0000da180 0xc0000da2c0]
   private func mayHideSentinel(_ form: LogForm, _ records: [StateRecord]) -> Bool {
     guard form == .commands || form == .lengths else { return false }
-    let hasEntryBeforeFirstTerm = zip(records, entries).contains { record, log in
-      let precedesElections = record[.term] == 0 && logs.termShift == 0
-      let looksLikeEntry = form == .lengths || log?.first?.mayBeSentinel == false
-      return precedesElections && looksLikeEntry && log?.isEmpty == false
+    // A log with a sentinel is never empty.
+    guard !entries.contains(where: { $0?.isEmpty == true }) else { return false }
+    let hasEntryBeforeFirstLeader = zip(records, entries).contains { record, log in
+      guard let first = log?.first, logs.termShift == 0 else { return false }
+      let isFirstCandidate = record[.term] == 1 && record.role == .candidate
+      let precedesLeaders = record[.term] == 0 || isFirstCandidate
+      return precedesLeaders && !first.mayBeSentinel
     }
-    if hasEntryBeforeFirstTerm { return true }
-    let showsThatAllAreEntries = zip(records, entries).contains { record, log in
-      guard let log else { return false }
-      let commitsAll = record.role == .leader && record[.commitIndex] == log.count
-      return log.isEmpty || commitsAll
-    }
-    return form == .lengths && !showsThatAllAreEntries
+    if hasEntryBeforeFirstLeader { return true }
+    return form == .lengths && !zip(records, entries).contains(where: Self.commitsEveryElement)
+  }
+
+  /// Whether a leader with an uncompacted log has committed as many entries as that has elements.
+  private static func commitsEveryElement(_ record: StateRecord, _ log: Log?) -> Bool {
+    guard let log, record.role == .leader else { return false }
+    return record[.logOffset].mayBeAtMost(0) && record[.commitIndex] == log.count
   }
 }

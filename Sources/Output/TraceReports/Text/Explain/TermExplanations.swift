@@ -127,7 +127,7 @@ enum TermExplanations {
     Explanation(
       name: "violation", sentence: "a proof that every run consistent with the trace breaks Raft",
       paragraphs: [
-        "The report cites the lines that prove it, and states each assumption of the proof. check then exits with status 1."
+        "The report cites the lines that prove it, and states each assumption that you did not declare. check then exits with status 1."
       ], source: ManualPage.verdicts),
     Explanation(
       name: "warning", sentence: "a named problem that is not a proven violation",
