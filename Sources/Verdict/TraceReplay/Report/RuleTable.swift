@@ -622,7 +622,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.apply), sentence: "a server skips no command that another server applies",
         formula: "i applies each command up to lastApplied(i)′", reference: "Raft §5.3, Figure 2",
-        harm: "The state machines differ.", file: "Applying", releasedAs: .appliedInOrder)
+        harm: "The state machines differ.", file: "SkippedCommands", releasedAs: .appliedInOrder)
     case .staleRequestIsRejected:
       Row(
         step: Step(.receive), sentence: "a server rejects a request whose term is lower than its own",
