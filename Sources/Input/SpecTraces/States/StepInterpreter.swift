@@ -1,4 +1,8 @@
 /// Emits the events of one step of a specification: the servers' changes, and the messages delivered, sent and lost.
+///
+/// A step is only a pair of states, so the events are inferred: `StepTraffic` says what became of the messages, `RestartJudge` whether a
+/// server restarted, and `StateStory` emits a server's changes. The events of a legal step must be legal, even if they are not what the
+/// specification meant.
 struct StepInterpreter {
   var before: SpecServers
   var after: SpecServers
@@ -27,16 +31,8 @@ struct StepInterpreter {
   /// The servers of which a variable that is not read changes, as if they had put a message aside.
   var touchedServers: Set<String> = []
 
-  /// The messages that the step removes from the network or adds to it; `repeated` ones are duplicates.
-  private struct Traffic {
-    var received: [Message] = []
-    var sent: [Message] = []
-    var lost: [Message] = []
-    var repeated: [Message] = []
-  }
-
   mutating func emit(to events: inout [TraceEvent]) {
-    let traffic = traffic
+    let traffic = StepTraffic(self)
     for message in traffic.lost where emitsMessages {
       emit(.messageDropped(message), at: message.source, &events)
     }
@@ -59,7 +55,7 @@ struct StepInterpreter {
   }
 
   private mutating func emit(
-    _ name: String, _ server: SpecServer, _ traffic: Traffic, _ events: inout [TraceEvent]
+    _ name: String, _ server: SpecServer, _ traffic: StepTraffic, _ events: inout [TraceEvent]
   ) {
     let id = symbols.server(name)
     guard let earlier = before[name] else {
@@ -69,21 +65,25 @@ struct StepInterpreter {
     let first = events.count
     let received = traffic.received.filter { $0.destination == .known(id) }
     let sent = traffic.sent.filter { $0.source == id }
-    guard server != earlier || !received.isEmpty || !sent.isEmpty else { return }
+    let takesPart = server != earlier || !received.isEmpty || !sent.isEmpty
+    guard takesPart else { return }
     let begun = unfinished.removeValue(forKey: name)
-    if restarts(name, from: earlier, to: server, received, sent) {
+    let restarts = RestartJudge(step: self, name: name, earlier: earlier, later: server)
+      .restarts(receiving: received, sending: sent)
+    if restarts {
       for message in received where emitsMessages { story.emit(.messageDropped(message), &events, .before) }
       story.restart(as: server, &events)
     } else {
       var causes = received
       if causes.isEmpty, networkBefore.hidesRepetitions, let reply = sent.first(where: \.body.isResponse) {
-        causes = answeredRequest(reply, from: earlier, to: server).map { [$0] } ?? []
+        causes = answeredRequest(reply, from: earlier, to: server).asList
       } else if causes.isEmpty, let request = requestInFlight(explaining: earlier, server, id, begun: begun) {
         unfinished[name] = request
         causes = [request]
       }
-      for message in causes where emitsMessages && (causes.count > 1 || message != begun) {
-        story.emit(.messageReceived(message), &events, .before)
+      let continuesHandling = causes.count == 1 && causes[0] == begun
+      if emitsMessages, !continuesHandling {
+        for message in causes { story.emit(.messageReceived(message), &events, .before) }
       }
       story.isTermOfAnother = movesAloneIntoKnownTerm(name, server)
       story.emitChanges(to: server, received: received, &events)
@@ -99,9 +99,11 @@ struct StepInterpreter {
   {
     let added = server.log?.entries.filter { earlier.log?[$0.index] != $0 } ?? []
     let requests = networkBefore.packets.values.compactMap(\.message).filter { request in
-      guard request.destination == .known(reply.source), .known(request.source) == reply.destination,
-        request.term == reply.term || server == earlier
-      else { return false }
+      let isReversed =
+        request.destination == .known(reply.source) && .known(request.source) == reply.destination
+      guard isReversed else { return false }
+      // A request of another term is only rejected, which changes nothing.
+      guard request.term == reply.term || server == earlier else { return false }
       switch (request.body, reply.body) {
       case (.appendEntriesRequest(let append), .appendEntriesResponse):
         return added.allSatisfy { append.entries.entries.contains($0) }
@@ -121,13 +123,15 @@ struct StepInterpreter {
   private func requestInFlight(
     explaining earlier: SpecServer, _ server: SpecServer, _ id: ServerID, begun: Message? = nil
   ) -> Message? {
-    guard server.role == .known(.follower),
-      server.log != earlier.log || server.role != earlier.role && server.currentTerm == earlier.currentTerm
-    else { return nil }
+    guard server.role == .known(.follower) else { return nil }
+    let stepsDownInTerm = server.role != earlier.role && server.currentTerm == earlier.currentTerm
+    guard stepsDownInTerm || server.log != earlier.log else { return nil }
     var best: (message: Message, fit: Int)?
     for message in networkBefore.messages(to: id, in: server.currentTerm) {
       let fit = message.fit(changing: earlier.log, into: server.log)
-      if fit > best?.fit ?? 0 || fit == best?.fit && message == begun { best = (message, fit) }
+      let isBetter = fit > best?.fit ?? 0
+      let winsTie = fit == best?.fit && message == begun
+      if isBetter || winsTie { best = (message, fit) }
     }
     return best?.message
   }
@@ -143,9 +147,8 @@ struct StepInterpreter {
     let sent = own(in: networkAfter, notIn: networkBefore)
     var all: [TraceEvent] = []
     for message in own(in: networkBefore, notIn: networkAfter) {
-      emit(
-        isLoss(message, sent) ? .messageDropped(message) : .messageReceived(message), at: message.source, &all
-      )
+      let isLost = StepTraffic.isLoss(message, in: self, sent: sent)
+      emit(isLost ? .messageDropped(message) : .messageReceived(message), at: message.source, &all)
     }
     let isQuiet = all.isEmpty && noServerChanges
     all += events
@@ -178,8 +181,8 @@ struct StepInterpreter {
       let adoptsTerm =
         server.currentTerm != earlier.currentTerm && !server.hasCampaigned
         && !networkBefore.messages(to: id, in: server.currentTerm).isEmpty
-      return (adoptsTerm || requestInFlight(explaining: earlier, server, id) != nil)
-        && !traffic.received.contains { $0.destination == .known(id) }
+      guard adoptsTerm || requestInFlight(explaining: earlier, server, id) != nil else { return false }
+      return !StepTraffic(self).delivers(to: id)
     }
   }
 
@@ -193,105 +196,15 @@ struct StepInterpreter {
       && after.allSatisfy { $0.name == name || before[$0.name] == $0.server }
   }
 
-  /// Whether the step restarts the server: a mapping says so, or nothing else explains the lost state.
-  private func restarts(
-    _ name: String, from earlier: SpecServer, to server: SpecServer, _ received: [Message], _ sent: [Message]
-  ) -> Bool {
-    var unchanged = earlier
-    unchanged.configuration = server.configuration
-    guard server != unchanged else { return false }
-    if vocabulary.restarts(action) { return true }
-    // Only an empty disk returns a server to its initial state.
-    if server == initial[name], server.currentTerm.isBelow(earlier.currentTerm) { return true }
-    if handlesUnknownMessage, !vocabulary.restarts(hint) { return false }
-    // A crash may empty the server's channels, but one request that leaves them was handled.
-    let handlesRequest = received.count == 1 && received[0].body.type == .appendEntriesRequest
-    // Some specifications restart a server in a term that nobody has had.
-    let entersNewTerm =
-      !server.hasCampaigned && before.allSatisfy { $0.server.currentTerm.isBelow(server.currentTerm) }
-    if entersNewTerm, server.commitIndex.isBelow(earlier.commitIndex) { return true }
-    guard let first = initial[name], sent.isEmpty, server.gainsNothing(over: earlier) else { return false }
-    if vocabulary.describesRaftStep(action) { return false }
-    if server.losesWhatOnlyRestartMay(since: earlier, asIn: first) {
-      let wasAsked =
-        handlesRequest && earlier.role == .known(.follower) && earlier.volatile == server.volatile
-      return !wasAsked
-    }
-    // A step-down is legal with or without a restart, and the loss of a durable term or vote is wrong with or without one.
-    let losesEntries = server.observation.lastLogIndex.isBelow(earlier.observation.lastLogIndex)
-    let isHintSafe =
-      server.isLogDurable && !losesEntries && server.commitIndex == earlier.commitIndex
-      && !server.hasCampaigned
-    if isHintSafe, vocabulary.restarts(hint) { return true }
-    guard received.isEmpty, !(isHintSafe && vocabulary.describesRaftStep(hint)) else { return false }
-    if losesEntries, isUnprompted(name, earlier, server) { return true }
-    // A leader never truncates its log, but a restart may lose entries that were not durable.
-    if earlier.role == .known(.leader), server.role == .known(.follower),
-      server.currentTerm == earlier.currentTerm, let log = server.log, let earlierLog = earlier.log,
-      log.lastIndex < earlierLog.lastIndex
-    {
-      return true
-    }
-    guard server.forgets(what: earlier, asIn: first) else { return false }
-    return server.commitIndex != earlier.commitIndex || earlier.role == server.role
-      || !hasAppendInFlight(name, earlier)
-  }
-
-  /// Whether the step takes one message of an unknown type from the network, or sends one.
-  private var handlesUnknownMessage: Bool {
-    let taken = networkBefore.packets.filter { $0.value.count > networkAfter.count($0.key) }
-    let sent = networkAfter.packets.filter { $0.value.count > networkBefore.count($0.key) }
-    return (Array(sent.values) + (taken.count == 1 ? Array(taken.values) : [])).contains { $0.message == nil }
-  }
-
-  /// Whether no leader can have made a server remove its entries: nothing is in flight to it, and no log conflicts with its own.
-  private func isUnprompted(_ name: String, _ earlier: SpecServer, _ server: SpecServer) -> Bool {
-    guard !hasAppendInFlight(name, earlier), let last = earlier.log?.entries.last,
-      server.role.value.mayEqual(.follower)
-    else { return false }
-    return !server.isLogDurable
-      || hasNetwork && networkBefore.isUnderstood
-        && !before.contains { last.term.isBelow($0.server.currentTerm.or($0.server.observation.lastLogTerm)) }
-  }
-
-  /// Whether an AppendEntries request of the server's term is in flight to it, which may explain a step-down.
-  private func hasAppendInFlight(_ name: String, _ earlier: SpecServer) -> Bool {
-    networkBefore.messages(to: symbols.server(name), in: earlier.currentTerm).contains {
-      $0.body.type == .appendEntriesRequest
-    }
-  }
-
-  private var traffic: Traffic {
-    var traffic = Traffic()
-    let removals = networkBefore.order.filter { networkAfter.count($0) < networkBefore.count($0) }
-    let additions = networkAfter.order.filter { networkAfter.count($0) > networkBefore.count($0) }
-    for key in additions {
-      guard let packet = networkAfter.packets[key], let message = packet.message, !packet.isAddressedToItself
-      else { continue }
-      let isRepeated = isRepetition(key, removals)
-      for _ in networkBefore.count(key)..<packet.count {
-        if isRepeated { traffic.repeated.append(message) } else { traffic.sent.append(message) }
-      }
-    }
-    for key in removals {
-      guard let packet = networkBefore.packets[key], let message = packet.message, !packet.isAddressedToItself
-      else { continue }
-      let isLost = isLoss(message, traffic.sent)
-      for _ in networkAfter.count(key)..<packet.count {
-        if isLost { traffic.lost.append(message) } else { traffic.received.append(message) }
-      }
-    }
-    return traffic
-  }
-
   /// Whether a server's vote is left over from an older term, because neither its role nor a message shows a new vote.
   func keepsOldVote(_ name: String, _ server: SpecServer) -> Bool {
-    guard let earlier = before[name], case .known(let candidate?) = server.votedFor,
-      earlier.votedFor == server.votedFor, let term = server.currentTerm.value,
-      term > earlier.currentTerm.value ?? term, !server.hasCampaigned
-    else { return false }
+    guard let earlier = before[name], case .known(let candidate?) = server.votedFor else { return false }
+    guard earlier.votedFor == server.votedFor, !server.hasCampaigned else { return false }
+    guard let term = server.currentTerm.value, earlier.currentTerm.value.isKnownBelow(term) else {
+      return false
+    }
     let id = symbols.server(name)
-    return !traffic.sent.contains { message in
+    return !StepTraffic(self).sent.contains { message in
       guard case .requestVoteResponse(let answer) = message.body else { return false }
       return message.source == id && message.destination == .known(candidate)
         && answer.voteGranted != .known(false)
@@ -301,11 +214,11 @@ struct StepInterpreter {
   /// Whether a server has counted another server's response that was not removed from the network.
   var hidesReception: Bool {
     guard !networkBefore.order.isEmpty else { return false }
-    let traffic = traffic
+    let traffic = StepTraffic(self)
     return after.contains { name, server in
       let id = symbols.server(name)
       guard let earlier = before[name], server.counts(more: earlier, except: name) else { return false }
-      return !traffic.received.contains { $0.destination == .known(id) }
+      return !traffic.delivers(to: id)
     }
   }
 
@@ -321,66 +234,11 @@ struct StepInterpreter {
       }
   }
 
-  private var noServerChanges: Bool {
+  var noServerChanges: Bool {
     before.count == after.count && zip(before, after).allSatisfy { $0.server == $1.server }
   }
 
-  /// Whether the network duplicated a message: nothing else happened, and the message was already in flight.
-  private func isRepetition(_ key: [UInt8], _ removals: [[UInt8]]) -> Bool {
-    if vocabulary.duplicates(action) { return true }
-    guard let packet = networkBefore.packets[key] else { return false }
-    if removals.isEmpty, noServerChanges, !vocabulary.describesRaftStep(action) { return true }
-    // If only the destination changed, it handled the message and put back an extra copy.
-    return packet.message.map { message in
-      isUnchanged(message.source) && message.destination.value.map { !isUnchanged($0) } ?? false
-    } ?? false
-  }
-
-  private func isUnchanged(_ server: ServerID) -> Bool {
+  func isUnchanged(_ server: ServerID) -> Bool {
     before[symbols[server]] == after[symbols[server]]
-  }
-
-  /// Whether the network lost a message, because its removal had no effect on the destination.
-  ///
-  /// A response without effect may be stale, but a request without a response was lost. If the action's name describes a Raft
-  /// step rather than a loss, the message was handled.
-  private func isLoss(_ message: Message, _ sent: [Message]) -> Bool {
-    guard let destination = message.destination.value else { return true }
-    guard isUnchanged(destination), !sent.contains(where: { $0.source == destination }) else { return false }
-    if vocabulary.loses(action) { return true }
-    if vocabulary.describesRaftStep(action) || touchedServers.contains(symbols[destination]) { return false }
-    // A set hides a response that equals one in flight.
-    if networkBefore.hidesRepetitions, !message.body.isResponse,
-      networkAfter.packets.values.contains(where: {
-        $0.message?.source == destination && $0.message?.destination == .known(message.source)
-      })
-    {
-      return false
-    }
-    return !message.body.isResponse || leavesTrace(message, before[symbols[destination]])
-  }
-
-  /// Whether a response would have changed its destination: a higher term, a new vote or a higher match index.
-  private func leavesTrace(_ message: Message, _ server: SpecServer?) -> Bool {
-    guard let server else { return false }
-    if let messageTerm = message.term.value, let own = server.currentTerm.value, messageTerm > own {
-      return true
-    }
-    guard server.currentTerm == message.term else { return false }
-    switch message.body {
-    case .requestVoteResponse(let answer):
-      return server.role == .known(.candidate) && answer.voteGranted == .known(true)
-        && !server.hasVote(of: symbols[message.source])
-    case .appendEntriesResponse(let answer):
-      guard server.role == .known(.leader), let match = answer.matchIndex.value,
-        answer.success == .known(true),
-        let known = server.match(of: symbols[message.source])
-      else { return false }
-      return Int64(clamping: match.rawValue) - indexShift > known
-    case .requestVoteRequest, .preVoteRequest, .preVoteResponse, .appendEntriesRequest,
-      .installSnapshotRequest,
-      .installSnapshotResponse, .timeoutNow, .readIndexRequest, .readIndexResponse:
-      return false
-    }
   }
 }
