@@ -4,6 +4,8 @@ import TraceFormat
 import TraceRendering
 
 /// Draws a trace, with its violation marked.
+///
+/// `ViewChoice` says which pictures to try. `validate` refuses an option that the picture would ignore.
 struct Render: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "render",
@@ -84,7 +86,8 @@ struct Render: Subcommand {
   func validate() throws {
     let format = try format
     if let max, max < 1 { throw ValidationError("--max-events must be at least 1.") }
-    if isFolded, view.isKnownToDiffer(from: .state) || !DiagramView.state.formats.contains(format) {
+    let isStateGraph = view.mayEqual(.state) && DiagramView.state.formats.contains(format)
+    if isFolded, !isStateGraph {
       throw ValidationError("--each, --fold and --max-nodes apply only to a state graph.")
     }
     if view == .logs, max != nil || filter.isNarrowing {
@@ -96,19 +99,25 @@ struct Render: Subcommand {
       throw ValidationError(
         "--view \(view.rawValue) cannot be written as .\(format.rawValue). Use \(endings).")
     }
-    let isTimeline =
-      view == .timeline
-      || view == nil && picture.marks != nil && DiagramView.timeline.formats.contains(format)
-    if picture.marks != nil, format != .html, !isTimeline || isFolded {
+    if format != .html { try validateTimelineOptions(for: format) }
+  }
+
+  private func validateTimelineOptions(for format: PictureFile) throws {
+    let hasMarks = picture.marks != nil
+    let impliesTimeline = view == nil && hasMarks && DiagramView.timeline.formats.contains(format)
+    let isTimeline = view == .timeline || impliesTimeline
+    if hasMarks, !isTimeline || isFolded {
       throw ValidationError(
         "--marks applies only to a timeline (--view timeline, as .svg or .png) and to the viewer.")
     }
-    if isTimeline, format != .html, max != nil || filter.from != nil || filter.to != nil || filter.key != nil
-    {
+    if isTimeline, limitsEvents {
       throw ValidationError(
         "--from, --to, --key and --max-events do not apply to a timeline. Use --since and --until.")
     }
   }
+
+  /// Whether an option selects single events, which a timeline does not draw.
+  private var limitsEvents: Bool { max != nil || filter.from != nil || filter.to != nil || filter.key != nil }
 
   func run() throws {
     allowance.warnOfIdleNames()
@@ -116,60 +125,67 @@ struct Render: Subcommand {
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
     suggestOutputOption()
     if format == .html {
-      let wasReadToEnd = try input.writeViewer(
-        to: output, limit: max, filter: filter, notes: picture, allowed: allowance.names)
-      if !wasReadToEnd { throw ExitStatus.malformedInput.code }
-      return
+      try writeViewer(input)
+    } else if isFolded {
+      try drawFolded(input, as: format)
+    } else {
+      try draw(input, as: format)
     }
-    if isFolded { return try drawFolded(input, as: format) }
+  }
+
+  private func writeViewer(_ input: CommandInput) throws {
+    let wasReadToEnd = try input.writeViewer(
+      to: output, limit: max, filter: filter, notes: picture, allowed: allowance.names)
+    if !wasReadToEnd { throw ExitStatus.malformedInput.code }
+  }
+
+  /// Checks the trace, and then reads it again for the events of its picture.
+  private func draw(_ input: CommandInput, as format: PictureFile) throws {
     let marks = try picture.readMarks()
     let files = try RereadableFiles(input.files.paths)
     let result = try input.check(files, statistics: filter.window.statistics, allowed: allowance.names)
     guard result.hasSteps else { throw Console.fail("the trace has no events to draw", .undecided) }
 
     let notes = try picture.notes(marks, in: result)
-    let isPicture = format == .svg || format == .png
-    // A client history has no servers, and so no states.
-    let isHistory = isPicture && result.report.servers.isEmpty && result.symbols.run.behaviors.isEmpty
-    // Guessed lines show too little state for boxes.
-    let isPlainGuess =
-      isPicture && result.report.guess != nil && result.symbols.run.kind == .test
-      && !result.report.findsViolation && result.report.chapters.isEmpty
-    let prefersSequence = format.isMermaid || isHistory || isPlainGuess
-    let asked = view ?? (marks != nil ? .timeline : prefersSequence ? .sequence : nil)
-    let choosesEvents = all || max != nil || filter.from != nil || filter.to != nil || filter.key != nil
-    let wantsTimeline =
-      asked == .timeline || asked == nil && isPicture && !choosesEvents && result.isBestDrawnOverTime
-    var drawing: DrawnFile
-    let omitsSome: Bool
-    if asked == .logs {
-      drawing = try logTree(result, title: notes.title, input, files, as: format)
-      omitsSome = false
-    } else if wantsTimeline, let page = try timeline(result, notes, input, files) {
-      drawing = DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
-      omitsSome = page.omitsHistory
-    } else if asked == .timeline {
-      if filter.isNarrowing { throw FilterOptions.noMatch }
-      throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
-    } else {
-      let mayBeSequence =
-        asked == .sequence || asked == nil && isPicture && (choosesEvents || filter.isNarrowing)
-      var selection = try select(
-        mayBeSequence ? .sequenceDiagram : .stateGraph, result, input, files, title: notes.title)
-      let isSequence = asked == .sequence || mayBeSequence && selection.hasMessages
-      if mayBeSequence, !isSequence {
-        selection = try select(.stateGraph, result, input, files, title: notes.title)
-      }
-      omitsSome = selection.omission.shown < selection.omission.total
-      drawing =
-        isSequence
-        ? try sequenceDiagram(selection, result.symbols, as: format)
-        : try stateGraph(selection, result.symbols, as: format)
-    }
-    if omitsSome, !all { drawing.summary += "; --all draws everything" }
+    let choice = ViewChoice(
+      view: view, format: format, hasMarks: marks != nil, choosesEvents: all || limitsEvents,
+      isNarrowed: filter.isNarrowing, result: result)
+    let drawing = try drawing(choice, notes, input, files)
     try drawing.write(to: output, protecting: input.protected)
     Console.say(ifInconclusive: result)
     if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
+  }
+
+  private func drawing(
+    _ choice: ViewChoice, _ notes: PictureNotes, _ input: CommandInput, _ files: RereadableFiles
+  ) throws -> DrawnFile {
+    let result = choice.result
+    let format = choice.format
+    if choice.required == .logs { return try logTree(result, title: notes.title, input, files, as: format) }
+    if choice.triesTimeline, let page = try timeline(result, notes, input, files) {
+      let drawing = DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
+      return suggestingAll(drawing, if: page.omitsHistory)
+    }
+    if choice.required == .timeline {
+      if filter.isNarrowing { throw FilterOptions.noMatch }
+      throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
+    }
+    if choice.triesSequence {
+      let selection = try select(.sequenceDiagram, result, input, files, title: notes.title)
+      if choice.required == .sequence || selection.hasMessages {
+        let drawing = try sequenceDiagram(selection, result.symbols, as: format)
+        return suggestingAll(drawing, if: selection.omission.shown < selection.omission.total)
+      }
+    }
+    let selection = try select(.stateGraph, result, input, files, title: notes.title)
+    let drawing = try stateGraph(selection, result.symbols, as: format)
+    return suggestingAll(drawing, if: selection.omission.shown < selection.omission.total)
+  }
+
+  private func suggestingAll(_ drawing: DrawnFile, if omitsSome: Bool) -> DrawnFile {
+    var drawing = drawing
+    if omitsSome, !all { drawing.summary += "; --all draws everything" }
+    return drawing
   }
 
   /// Points to `-o` if the last input was probably meant as the output, as in `render t.jsonl out.svg`.
@@ -213,8 +229,9 @@ struct Render: Subcommand {
   private func timeline(
     _ result: CheckResult, _ notes: PictureNotes, _ input: CommandInput, _ files: RereadableFiles
   ) throws -> TimelinePage? {
-    var loop =
-      all || filter.isNarrowing || filter.group != nil || !notes.marks.isEmpty ? nil : LoopRecorder(result)
+    let isFiltered = filter.isNarrowing || filter.group != nil
+    let isDefaultPicture = !all && !isFiltered && notes.marks.isEmpty
+    var loop = isDefaultPicture ? LoopRecorder(result) : nil
     if loop != nil {
       _ = try input.read(files, symbols: result.symbols, reportsErrors: false) { events, _ in
         for event in events { loop?.add(event) }
@@ -236,14 +253,6 @@ struct Render: Subcommand {
 }
 
 extension CheckResult {
-  /// Whether the finding is a cluster's state or a test's lack of progress, and not a wrong step.
-  var isBestDrawnOverTime: Bool {
-    guard !report.findsViolation else { return false }
-    let headline = Headline(self)
-    let hasChapters = report.chapters.keys.contains { headline.chapters(of: $0, self) != nil }
-    return !hasChapters && (headline.cluster != nil && symbols.hasServerLogs || LoopRecorder(self) != nil)
-  }
-
   /// Whether there is anything to draw; the behavior of another system has states, but no Raft events.
   var hasSteps: Bool { report.events > 0 || symbols.run.behaviors.values.contains { !$0.states.isEmpty } }
 }
