@@ -9,6 +9,16 @@ struct LogEvidence {
     var likeLog = 0
     /// The other lines that a print statement may have written, without a time or a server.
     var prints = 0
+
+    mutating func count(isLikeLog: Bool, isPrint: Bool) {
+      if isLikeLog { likeLog += 1 } else if isPrint { prints += 1 }
+    }
+  }
+
+  /// What a line about an election shows.
+  private struct ElectionTopic {
+    /// The role that some server has.
+    let role: Role?
   }
 
   /// A line without a timestamp or a server is a log line only if it has at most this many words.
@@ -43,71 +53,79 @@ struct LogEvidence {
 
   private mutating func add(_ line: GuessedLine, text: [UInt8]) {
     lines.all += 1
-    if Self.reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { isReport = true }
+    if Self.opensReport(text) { isReport = true }
     if line.hasTimestamp || line.fields.isRecord { timedLineCount += 1 }
     if !line.hasTimestamp, Self.isMarkdown(text) { documentLineCount += 1 }
     let isPrint = !line.hasTimestamp && Self.mayBePrint(line, text)
     guard line.mayShowStep else {
       // A program repeats its messages, and a document does not.
       if isPrint, !printedShapes.insert(line.pieces.shape).inserted { lines.prints += 1 }
-      return lines.likeLog += line.hasTimestamp ? 1 : 0
-    }
-    let rule = rules.match(line)?.rule
-    let hasTerm = rule?.hasTerm == true
-    let words = Phrase(line.pieces).words
-    let isLikeLog =
-      rule?.isFromFields == true
-      || !Self.isCodeOrRequest(text)
-        && (line.hasTimestamp || line.fields.isRecord || Self.isTerse(line, rule, words, text))
-    if isLikeLog { lines.likeLog += 1 } else if isPrint { lines.prints += 1 }
-    if isLikeLog, hasTerm, words.contains("term") { mentionsTerms = true }
-    guard let rule else { return }
-    var role = rule.role
-    switch rule.events[0].name {
-    case .leaderObserved: role = .leader
-    case .voteGranted: hasVotes = hasVotes || isLikeLog
-    case .messageSent, .messageReceived:
-      let wording = Array(words.joined(separator: " ").utf8)
-      let isAboutVote = Platform.firstOffset(of: "vote", in: wording.span) != nil
-      // Many programs send heartbeats.
-      guard hasTerm || isAboutVote || Platform.firstOffset(of: "append", in: wording.span) != nil else {
-        return
-      }
-      role = isAboutVote ? .candidate : .leader
-    default: if role == nil, !rule.slots.contains(.mention(.election)) { return }
-    }
-    electionLines.all += 1
-    guard isLikeLog else {
-      if isPrint {
-        electionLines.prints = electionLines.prints + 1
-        printsElection = true
-      }
+      if line.hasTimestamp { lines.likeLog += 1 }
       return
     }
-    electionLines.likeLog += 1
-    if let role { roles.insert(role) }
-    namesRaft = namesRaft || words.contains("raft")
+    let rule = rules.match(line)?.rule
+    let words = Phrase(line.pieces).words
+    let isLikeLog = Self.isLikeLog(line, rule, words, text)
+    lines.count(isLikeLog: isLikeLog, isPrint: isPrint)
+    guard let rule else { return }
+    if isLikeLog, rule.hasTerm, words.contains("term") { mentionsTerms = true }
+    if isLikeLog, rule.events[0].name == .voteGranted { hasVotes = true }
+
+    guard let topic = Self.electionTopic(of: rule, words) else { return }
+    electionLines.all += 1
+    electionLines.count(isLikeLog: isLikeLog, isPrint: isPrint)
+    guard isLikeLog else {
+      if isPrint { printsElection = true }
+      return
+    }
+    if let role = topic.role { roles.insert(role) }
+    if words.contains("raft") { namesRaft = true }
     // ZooKeeper and Kafka's partitions have epochs without Raft.
-    hasTerms = hasTerms || hasTerm && !words.contains("epoch")
+    if rule.hasTerm, !words.contains("epoch") { hasTerms = true }
   }
+
+  /// Nil for a line that says nothing about elections or leaders.
+  private static func electionTopic(of rule: LineRule, _ words: [String]) -> ElectionTopic? {
+    switch rule.events[0].name {
+    case .leaderObserved: return ElectionTopic(role: .leader)
+    case .voteGranted: return ElectionTopic(role: rule.role)
+    case .messageSent, .messageReceived:
+      let wording = Array(words.joined(separator: " ").utf8)
+      if Platform.firstOffset(of: "vote", in: wording.span) != nil { return ElectionTopic(role: .candidate) }
+      // Many programs send heartbeats.
+      guard rule.hasTerm || Platform.firstOffset(of: "append", in: wording.span) != nil else { return nil }
+      return ElectionTopic(role: .leader)
+    default:
+      guard rule.role != nil || rule.slots.contains(.mention(.election)) else { return nil }
+      return ElectionTopic(role: rule.role)
+    }
+  }
+
+  // MARK: - Conclusions
 
   /// Whether the lines look like a log and show a term with a role or vote, or several roles and votes.
   var showsRaftLog: Bool {
     if isLabOutput { return true }
     guard !isDocument else { return false }
-    let kinds = roles.count + (hasVotes ? 1 : 0)
-    if printsTerms, printsElection || kinds > 0, lines.prints > 0,
-      (electionLines.likeLog + electionLines.prints) * 3 >= electionLines.all * 2
-    {
-      return true
-    }
+    return printsRaft || logsRaft
+  }
+
+  /// The number of roles that log lines show; votes count as one more.
+  private var kindCount: Int { roles.count + (hasVotes ? 1 : 0) }
+
+  /// Whether the lines show Raft if the plain prints count as log lines.
+  private var printsRaft: Bool {
+    guard printsTerms, lines.prints > 0, printsElection || kindCount > 0 else { return false }
+    return (electionLines.likeLog + electionLines.prints) * 3 >= electionLines.all * 2
+  }
+
+  private var logsRaft: Bool {
     // A leader and its term among other output, such as that of a compiler.
     let showsElection = hasTerms && roles.contains(.leader)
-    guard lines.likeLog * 4 >= lines.all || showsElection, electionLines.likeLog * 3 >= electionLines.all * 2
-    else {
-      return false
-    }
-    return hasTerms && kinds > 0 || kinds > 1 && (namesRaft || roles.contains(.candidate))
+    guard lines.likeLog * 4 >= lines.all || showsElection else { return false }
+    guard electionLines.likeLog * 3 >= electionLines.all * 2 else { return false }
+    if hasTerms { return kindCount > 0 }
+    return kindCount > 1 && (namesRaft || roles.contains(.candidate))
   }
 
   /// Whether the lines look like a log or like plain prints, and some have a term.
@@ -123,33 +141,71 @@ struct LogEvidence {
   /// Documents and source code quote errors too, but few of their lines have a timestamp or a level.
   static func hasErrors(_ sample: [UInt8]) -> Bool {
     guard !BinaryContent.begins(sample[...]) else { return false }
-    var lines = Share()
-    var errors = 0
-    var documentLines = 0
-    var hasCause = false
+    var tally = ErrorTally()
     for line in sample.split(separator: UInt8(ascii: "\n")) {
       let text = Array(line.prefix(ErrorMessage.lengthMaximum))
-      if reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { return false }
+      if opensReport(text) { return false }
+      tally.add(text)
+      if tally.hasSeenEnough { break }
+    }
+    return tally.showsErrorLog
+  }
+
+  /// The counts by which `hasErrors` decides.
+  private struct ErrorTally {
+    private var lines = Share()
+    private var errorCount = 0
+    private var documentLineCount = 0
+    /// Whether a line has a known cause that harms a cluster.
+    private var hasCause = false
+
+    var hasSeenEnough: Bool { errorCount > 0 && lines.all >= 1000 }
+
+    var showsErrorLog: Bool {
+      // A collector's prefix, once removed, may have held the only timestamps of a paste.
+      if hasCause, documentLineCount == 0, lines.all <= 60 { return true }
+      let isShortLog = lines.likeLog >= 3 && lines.all <= 100
+      let isLog = lines.likeLog * 5 >= lines.all || isShortLog
+      let isDocument = documentLineCount >= 3 && documentLineCount * 4 >= lines.likeLog
+      return errorCount > 0 && isLog && !isDocument
+    }
+
+    mutating func add(_ text: [UInt8]) {
       let level = LineHeader(text.span)?.level
       let hasTime = LineHeader.timestamp(of: text.span) != nil
-      if !hasTime, isMarkdown(text) || isCodeOrRequest(text) && level == nil { documentLines += 1 }
+      if !hasTime, Self.isOfDocument(text, hasLevel: level != nil) { documentLineCount += 1 }
+      let isLikeLog = hasTime || level != nil
       // The frames of a stack trace are indented.
-      guard hasTime || level != nil || text[0] > UInt8(ascii: " ") else { continue }
+      guard isLikeLog || text[0] > UInt8(ascii: " ") else { return }
       let cause = hasCause ? nil : CauseFilter.builtIn.match(text, level: level ?? .warning)?.cause
-      if let effect = cause?.effect, [.stops, .excludes, .cuts, .blocksWrites].contains(effect) {
-        hasCause = true
+      if let effect = cause?.effect {
+        if [.stops, .excludes, .cuts, .blocksWrites].contains(effect) { hasCause = true }
+        if effect.isNetworkFailure, RaftWords.mayShowState(text.span) { hasCause = true }
       }
-      if cause?.effect.isNetworkFailure == true, RaftWords.mayShowState(text.span) { hasCause = true }
-      let isError = cause?.isProblem ?? (level.isKnownAbove(.routine))
+      let isError = cause?.isProblem ?? level.isKnownAbove(.routine)
       lines.all += 1
-      if hasTime || level != nil { lines.likeLog += 1 }
-      if isError { errors += 1 }
-      if errors > 0, lines.all >= 1000 { break }
+      if isLikeLog { lines.likeLog += 1 }
+      if isError { errorCount += 1 }
     }
-    let isLog = lines.likeLog * 5 >= lines.all || lines.likeLog >= 3 && lines.all <= 100
-    // A collector's prefix, once removed, may have held the only timestamps of a paste.
-    if hasCause, documentLines == 0, lines.all <= 60 { return true }
-    return errors > 0 && isLog && (documentLines < 3 || documentLines * 4 < lines.likeLog)
+
+    private static func isOfDocument(_ text: [UInt8], hasLevel: Bool) -> Bool {
+      if LogEvidence.isMarkdown(text) { return true }
+      return !hasLevel && LogEvidence.isCodeOrRequest(text)
+    }
+  }
+
+  // MARK: - What one line looks like
+
+  private static func opensReport(_ text: [UInt8]) -> Bool {
+    reportOpenings.contains { text.starts(with: $0.utf8) }
+  }
+
+  private static func isLikeLog(_ line: GuessedLine, _ rule: LineRule?, _ words: [String], _ text: [UInt8])
+    -> Bool
+  {
+    if rule?.isFromFields == true { return true }
+    if isCodeOrRequest(text) { return false }
+    return line.hasTimestamp || line.fields.isRecord || isTerse(line, rule, words, text)
   }
 
   /// Whether a line begins with a server, or is a few words with a term, and is not prose.
@@ -157,10 +213,9 @@ struct LogEvidence {
     -> Bool
   {
     guard !isProse(words, text) else { return false }
-    let beginsWithServer =
-      rule?.slots.prefix(3).contains(.field(.event(.server))) == true
-      || LogStyle().server(in: line, Phrase(line.wording)) ?? .max <= 3
-    return beginsWithServer || rule?.hasTerm == true && words.count <= shortWordCount
+    if rule?.slots.prefix(3).contains(.field(.event(.server))) == true { return true }
+    if let place = LogStyle().server(in: line, Phrase(line.wording)), place <= 3 { return true }
+    return rule?.hasTerm == true && words.count <= shortWordCount
   }
 
   /// Whether a line is a few words that are neither prose nor code: `Voted for 1`.

@@ -1,4 +1,7 @@
 /// A Raft message that a line reports: `S1 -> S0 Append`, `n1 sends RequestVote to n2`, `got vote from 3`.
+///
+/// It reads the name of the message, its two ends, and which of them wrote the line. A line that leaves one of these open, or that says
+/// that the message failed, must yield no message.
 struct PrintedMessage {
   /// The places of values that are known before the wording is read.
   struct Known {
@@ -41,34 +44,44 @@ struct PrintedMessage {
 
   init?(_ phrase: Phrase, _ values: ShapeValues, _ known: Known) {
     let tokens = phrase.tokens
-    guard let (subject, name) = Self.subject(in: tokens), !phrase.has(Self.failures),
-      !tokens[..<name.lowerBound].has(["no", "not", "didn", "without", "if", "before"])
-    else { return nil }
+    guard let (subject, name) = Self.subject(in: tokens), !Self.isDenied(phrase, name) else { return nil }
     let verb = tokens.indices.first { Self.direction(of: tokens, at: $0) != nil }
     let sends = verb.flatMap { Self.direction(of: tokens, at: $0) }
-    let isRefused = phrase.has(Vocabulary.refusals) || tokens[name.upperBound...].has(["not", "no"])
-    answer = known.answer ?? (isRefused ? false : phrase.has(Self.successes) ? true : nil)
-    (sender, receiver) = Self.ends(in: tokens, values, known)
+    answer = known.answer ?? Self.wordedAnswer(phrase, name)
     let isAnswered = known.answer != nil && sends != false
     let isResponse = subject == .vote || isAnswered || Self.isResponse(tokens, name)
-    if sender == nil, receiver == nil, sends != true, !isResponse {
-      sender = Self.author(of: subject, phrase, values, known)
-    }
+
+    (sender, receiver) = Self.ends(in: tokens, values, known)
+    let namesNoEnd = sender == nil && receiver == nil
+    if namesNoEnd, sends != true, !isResponse { sender = Self.author(of: subject, values, known) }
     let isVerbNear = verb.map { (name.lowerBound - 4...name.upperBound) ~= $0 } ?? false
     guard orient(sends: sends, mayBroadcast: isVerbNear && !isResponse, known) else { return nil }
+
     if subject == .vote {
       // A bare `vote` may as well be the request.
       let isCounted = !isSent && sends == false && !phrase.has(Vocabulary.responses)
       guard answer != nil || isCounted || Self.isResponse(tokens, name) else { return nil }
-      if isCounted, !values.isAnswerAValue { answer = answer ?? true }
+      if isCounted, answer == nil, !values.isAnswerAValue { answer = true }
     }
     if values.isAnswerAValue, known.answer == nil { answer = nil }
-    isAboutOutcome =
-      !isResponse && answer != nil || phrase.has(["ignoring", "ignore", "stale", "but", "outdated"])
+    let isAnsweredRequest = !isResponse && answer != nil
+    isAboutOutcome = isAnsweredRequest || phrase.has(["ignoring", "ignore", "stale", "but", "outdated"])
     // `AppendEntries to 2 succeeded` reports no new request.
     if isAboutOutcome, isSent, sends != true, !isResponse { return nil }
     if !isResponse { answer = nil }
     type = Self.type(of: subject, isResponse: isResponse, isPreVote: phrase.isAboutPreVote)
+  }
+
+  /// Whether the words say that the message failed, or has not been sent or received.
+  private static func isDenied(_ phrase: Phrase, _ name: Range<Int>) -> Bool {
+    phrase.has(failures)
+      || phrase.tokens[..<name.lowerBound].has(["no", "not", "didn", "without", "if", "before"])
+  }
+
+  private static func wordedAnswer(_ phrase: Phrase, _ name: Range<Int>) -> Bool? {
+    let isRefused = phrase.has(Vocabulary.refusals) || phrase.tokens[name.upperBound...].has(["not", "no"])
+    if isRefused { return false }
+    return phrase.has(successes) ? true : nil
   }
 
   private static func type(of subject: Subject, isResponse: Bool, isPreVote: Bool) -> MessageType {
@@ -81,31 +94,39 @@ struct PrintedMessage {
   private static func subject(in tokens: [Phrase.Token]) -> (Subject, Range<Int>)? {
     for i in tokens.indices {
       let next = i + 1 < tokens.count ? tokens[i + 1].word ?? "" : ""
-      guard let word = tokens[i].word, !["timer", "timeout", "interval", "loop", "thread"].contains(next)
-      else {
-        continue
-      }
-      if requests.contains(word),
-        let vote = tokens[i...].prefix(3).firstIndex(where: { $0.isOne(of: ["vote", "votes", "prevote"]) })
-      {
-        return (.voteRequest, i..<vote + 1)
-      }
-      if ["vote", "prevote"].contains(word), requests.contains(next) { return (.voteRequest, i..<i + 2) }
-      if word == "rv" || word.hasPrefix("requestvote") { return (.voteRequest, i..<i + 1) }
-      if ["appendentries", "appendentry", "appendlog", "appent", "heartbeat"].contains(word + next),
-        !next.isEmpty
-      {
-        return (.entries, i..<i + 2)
-      }
-      let namesEntries = ["append", "ae", "hb", "pli"].contains(word) || word.hasPrefix("appendentr")
-      let listsRequest = word + next == "leaderid" && tokens[i...].has(["prev"])
-      let sendsEntries =
-        ["entries", "log", "logs"].contains(word) && tokens[..<i].suffix(3).has(Vocabulary.sends)
-      if namesEntries || listsRequest || sendsEntries || word.hasPrefix("heart") {
-        return (.entries, i..<i + 1)
-      }
+      let namesTimer = ["timer", "timeout", "interval", "loop", "thread"].contains(next)
+      guard let word = tokens[i].word, !namesTimer else { continue }
+      if let end = endOfVoteRequest(word, next, at: i, in: tokens) { return (.voteRequest, i..<end) }
+      if let end = endOfAppendRequest(word, next, at: i, in: tokens) { return (.entries, i..<end) }
     }
     return tokens.lastIndex { $0.isOne(of: ["vote", "prevote"]) }.map { (.vote, $0..<$0 + 1) }
+  }
+
+  /// The end of a name such as `asks for votes`, `vote request` or `RV` that begins with a word.
+  private static func endOfVoteRequest(_ word: String, _ next: String, at i: Int, in tokens: [Phrase.Token])
+    -> Int?
+  {
+    if requests.contains(word),
+      let vote = tokens[i...].prefix(3).firstIndex(where: { $0.isOne(of: ["vote", "votes", "prevote"]) })
+    {
+      return vote + 1
+    }
+    if ["vote", "prevote"].contains(word), requests.contains(next) { return i + 2 }
+    return word == "rv" || word.hasPrefix("requestvote") ? i + 1 : nil
+  }
+
+  /// The end of a name such as `append entries`, `AE` or `heartbeat` that begins with a word.
+  private static func endOfAppendRequest(_ word: String, _ next: String, at i: Int, in tokens: [Phrase.Token])
+    -> Int?
+  {
+    let twoWordNames = ["appendentries", "appendentry", "appendlog", "appent", "heartbeat"]
+    if !next.isEmpty, twoWordNames.contains(word + next) { return i + 2 }
+    if ["append", "ae", "hb", "pli"].contains(word) { return i + 1 }
+    if word.hasPrefix("appendentr") || word.hasPrefix("heart") { return i + 1 }
+    let listsRequest = word + next == "leaderid" && tokens[i...].has(["prev"])
+    let sendsEntries =
+      ["entries", "log", "logs"].contains(word) && tokens[..<i].suffix(3).has(Vocabulary.sends)
+    return listsRequest || sendsEntries ? i + 1 : nil
   }
 
   /// True for a verb of sending, and false for one of receiving.
@@ -119,11 +140,10 @@ struct PrintedMessage {
   /// Whether a word for a response precedes the name or directly follows it.
   private static func isResponse(_ tokens: [Phrase.Token], _ name: Range<Int>) -> Bool {
     let before = tokens[..<name.lowerBound]
+    if before.has(Vocabulary.responses) || before.has(Vocabulary.answers) { return true }
     let after = tokens[name.upperBound...].drop { $0.word == "rpc" }.prefix(1)
-    let isOneWord = Vocabulary.responses.contains { tokens[name.lowerBound].word?.hasSuffix($0) == true }
-    return before.has(Vocabulary.responses) || before.has(Vocabulary.answers)
-      || after.has(Vocabulary.responses)
-      || isOneWord
+    if after.has(Vocabulary.responses) { return true }
+    return Vocabulary.responses.contains { tokens[name.lowerBound].word?.hasSuffix($0) == true }
   }
 
   /// Finds the servers after prepositions and beside arrows.
@@ -133,7 +153,8 @@ struct PrintedMessage {
     var sender = known.sender
     var receiver = known.receiver
     for case (let i, .value(let place)) in tokens.enumerated() where values.mayBeServer(place) {
-      guard !tokens[(i + 1)...].prefix(1).has(Self.plurals),
+      let isCount = tokens[(i + 1)...].prefix(1).has(Self.plurals)
+      guard !isCount,
         let mark = tokens[..<i].lastIndex(where: { $0 != .stop && !$0.isOne(of: Vocabulary.serverNouns) })
       else { continue }
       let opposite = tokens[..<mark].last { $0 != .stop }?.place.flatMap { values.mayBeServer($0) ? $0 : nil }
@@ -153,9 +174,7 @@ struct PrintedMessage {
   }
 
   /// The sender that a request names in its own fields: `{Term:3 LeaderId:1}`.
-  private static func author(of subject: Subject, _ phrase: Phrase, _ values: ShapeValues, _ known: Known)
-    -> Int?
-  {
+  private static func author(of subject: Subject, _ values: ShapeValues, _ known: Known) -> Int? {
     let place = values.named(subject == .entries ? .leader : .candidate)
     return place == known.server ? nil : place
   }
@@ -167,7 +186,9 @@ struct PrintedMessage {
       return sender != receiver
     }
     let named = [sender, receiver].compactMap { $0 }.first { $0 != known.server }
-    guard let other = named ?? (sends == nil ? nil : known.peer) else {
+    // Without a verb, nothing says which end the peer is.
+    let peer = sends == nil ? nil : known.peer
+    guard let other = named ?? peer else {
       receiver = nil
       return sends == true && mayBroadcast
     }

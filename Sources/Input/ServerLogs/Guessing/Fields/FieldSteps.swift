@@ -1,4 +1,6 @@
 /// Reads the steps that a line's fields show: messages, appends and truncations, and the values that a rule has no slot for.
+///
+/// The first line of a shape decides what is read from all its lines, so that the lines of other shapes are not parsed.
 struct FieldSteps {
   /// What the first line of a shape has shown.
   private struct Plan {
@@ -50,34 +52,40 @@ struct FieldSteps {
     }
     var plan = Plan(wording: LineWording(line, record, style))
     plan.readsMessages = PrintedCall(record, line, plan.wording, style).match != nil
-    if let kind = plan.wording.stepOnLog {
-      let isRead = rule?.events.first?.name == kind.event?.name && (line.record != nil || kind == .commit)
-      let isOtherStep = rule.map {
-        !$0.onlyObserves && $0.events.first?.name.hasMessage != true
-          && $0.events.first?.name != kind.event?.name
-      }
-      let isCommitOfCommand = kind == .commit && rule?.events.first?.name == .applied
-      if !isRead, isOtherStep != true || kind == .append, !isCommitOfCommand { plan.stepOnLog = kind }
+    if let kind = plan.wording.stepOnLog, Self.leavesToFields(kind, rule, isRecord: line.record != nil) {
+      plan.stepOnLog = kind
     }
     plans.insert(plan, for: line.shape.digest)
     return plan
+  }
+
+  /// Whether the rule of a line's wording leaves a step on the log to be read from the fields.
+  private static func leavesToFields(_ kind: LinePattern.Kind, _ rule: LineRule?, isRecord: Bool) -> Bool {
+    let name = rule?.events.first?.name
+    if name == kind.event?.name { return !isRecord && kind != .commit }
+    let isCommitOfCommand = kind == .commit && name == .applied
+    if isCommitOfCommand { return false }
+    let readsOtherStep = rule?.onlyObserves == false && name?.hasMessage != true
+    return !readsOtherStep || kind == .append
   }
 
   /// In a sentence, only an entry in brackets counts, because a field beside it may be about anything.
   private func step(_ kind: LinePattern.Kind, in line: GuessedLine, _ wording: LineWording) -> RuleMatch? {
     let record = record(of: line)
     let entry = record.fields.filter { $0.meaning == .index && $0.object > 0 }.sole?.object
-    guard line.record != nil || entry != nil && (kind == .apply || kind == .append) else { return nil }
-    var values = line.record == nil ? FieldValues(record, from: entry ?? 0) : FieldValues(record)
+    let isRecord = line.record != nil
+    let hasEntry = entry != nil && (kind == .apply || kind == .append)
+    guard isRecord || hasEntry else { return nil }
+    var values = isRecord ? FieldValues(record) : FieldValues(record, from: entry ?? 0)
     var match = RuleMatch(
       rule: LineRule(slots: [], events: kind.event.asList, isFromFields: true), values: [])
     match.supplyOwner(from: line, wording)
-    if line.record == nil, values.has(.command), !values.has(.server) {
+    if !isRecord, values.has(.command), !values.has(.server) {
       match.supply(.event(.term), values.number(.entryTerm, .term))
     }
-    match.fill(kind, from: &values, isRecord: line.record != nil)
+    match.fill(kind, from: &values, isRecord: isRecord)
     if kind == .truncate { match.details.isIndexOpen = !values.isStated(.index) && !values.has(.sender) }
-    let showsEntry = line.record != nil || match[.event(.payload)] != nil || match[.event(.term)] != nil
+    let showsEntry = isRecord || match[.event(.payload)] != nil || match[.event(.term)] != nil
     return match.missingSlot(for: kind) == nil && showsEntry ? match : nil
   }
 
@@ -88,7 +96,13 @@ struct FieldSteps {
     }
     var values = FieldValues(record)
     var match = base
-    match.fill(name == .applied ? .apply : name == .committed ? .commit : nil, from: &values, isRecord: true)
+    let kind: LinePattern.Kind? =
+      switch name {
+      case .applied: .apply
+      case .committed: .commit
+      default: nil
+      }
+    match.fill(kind, from: &values, isRecord: true)
     return match
   }
 
@@ -170,19 +184,29 @@ extension RuleMatch {
   /// The end of a log beside a vote or a message may be another server's, and beside an append that of before.
   private mutating func fillLogState(from values: inout FieldValues) {
     let name = rule.events.first?.name
-    let isAboutOthers =
-      [.voteGranted, .preVoteGranted, .leaderObserved].contains(name)
-      || values.has(.sender) && name != .committed && name != .roleChanged
-      || values.has(.prevIndex)
-      || name == .observed && (values.has(.candidate) || values.has(.peer) || values.has(.receiver))
     guard name != .crash, name != .logTruncated else { return }
     if name != .entriesAppended { details.logLength = values.first([.logLength], \.number) }
-    if name != .committed, name != .observed || self[.ownTerm] != nil, !isAboutOthers || name == .voteGranted
-    {
+    let isAboutOthers = Self.mayShowOtherLog(name, values)
+    let isStateWithoutTerm = name == .observed && self[.ownTerm] == nil
+    let hasOwnCommitIndex = !isAboutOthers || name == .voteGranted
+    if name != .committed, !isStateWithoutTerm, hasOwnCommitIndex {
       supply(.state(.commitIndex, .after), values.number(.commitIndex))
     }
     guard !isAboutOthers, name != .entriesAppended, let last = values.number(.lastIndex) else { return }
     supply(.state(.lastLogIndex, .after), last)
     supply(.state(.lastLogTerm, .after), values.number(.lastTerm))
+  }
+
+  /// Whether the event or the fields of a line involve another server.
+  private static func mayShowOtherLog(_ name: EventName?, _ values: FieldValues) -> Bool {
+    if values.has(.prevIndex) { return true }
+    switch name {
+    case .voteGranted?, .preVoteGranted?, .leaderObserved?: return true
+    // Their `from` is an earlier commit index or role.
+    case .committed?, .roleChanged?: return false
+    case .observed?:
+      return values.has(.sender) || values.has(.candidate) || values.has(.peer) || values.has(.receiver)
+    default: return values.has(.sender)
+    }
   }
 }

@@ -1,4 +1,7 @@
 /// The request or the reply of an RPC that a line prints with the names of its fields, in any envelope.
+///
+/// `CallKind` finds the type of each object, and this type reads the message. A wrong message can accuse a correct program, so a line
+/// with one uncertain message yields none. `FieldValues` remembers each field that is read, and these become the match's fields.
 struct PrintedCall {
   /// The meanings that an envelope may have for its message.
   private static let ofEnvelope: Set<FieldMeaning> = [.term, .sender, .receiver, .peer, .requestID, .replyTo]
@@ -16,6 +19,8 @@ struct PrintedCall {
   }
 
   private var server: String? { wording.server.flatMap { line.pieces[$0].value } }
+  /// Whether the line is prose with fields in it, and not one record.
+  private var isSentence: Bool { line.record == nil }
 
   /// Nil unless the fields are those of a message, and the words say nothing else about it.
   var match: RuleMatch? {
@@ -23,12 +28,13 @@ struct PrintedCall {
       wording.isDenied || wording.has(Vocabulary.grants.union(Vocabulary.becomes).union(["voted"]))
     guard !reportsOutcome, !record.isOpen else { return nil }
     // The fields of a sentence may be the server's own.
-    let objects = record.objects.indices.dropFirst(line.record == nil ? 1 : 0)
-    let found = objects.compactMap { object in type(of: object).map { (object: object, type: $0) } }
+    let objects = record.objects.indices.dropFirst(isSentence ? 1 : 0)
+    let kind = CallKind(record: record, wording: wording, isSentence: isSentence)
+    let found = objects.compactMap { object in kind.type(of: object).map { (object: object, type: $0) } }
     let matches = found.compactMap { object, type -> RuleMatch? in
       var values = FieldValues(record, from: object, inherits: Self.ofEnvelope.contains)
       let match = match(type, &values, server: server)
-      return isCertain(match, values, of: object, isAlone: found.count == 1) ? match : nil
+      return isCertain(match, values, isAlone: found.count == 1) ? match : nil
     }
     guard matches.count == found.count else { return nil }
     if matches.count == 2, found[0].type.isRequest != found[1].type.isRequest {
@@ -37,54 +43,44 @@ struct PrintedCall {
     return matches.sole
   }
 
-  private func type(of object: Int) -> MessageType? {
-    var values = FieldValues(record, from: object)
-    let isForVote = wording.hasStem("vote", "prevote", "requestvote", "campaign") || wording.has(["rv"])
-    let isForEntries = wording.hasStem("append", "heartbeat") || wording.has(["ae"])
-    guard !values.has(.role) || line.record != nil, !wording.hasStem("snapshot") else { return nil }
-    if values.has(.prevIndex) || values.has(.prevTerm) && values.has(.logOffset) {
-      return .appendEntriesRequest
-    }
-    if values.first([.granted], \.boolean) != nil { return .requestVoteResponse }
-    if values.has(.lastIndex), values.has(.lastTerm), !values.has(.log),
-      values.has(.candidate) || isForVote && !wording.namesReply
-    {
-      return .requestVoteRequest
-    }
-    let hasAnswer = values.first([.success, .rejected], \.boolean) != nil
-    if isForVote, !isForEntries, hasAnswer || values.first([.vote], { Bool($0.text.lowercased()) }) != nil {
-      return .requestVoteResponse
-    }
-    let hasProgress = values.first([.matchIndex, .conflictIndex], \.number) != nil
-    return isForEntries && (hasAnswer || hasProgress && wording.namesReply) || hasAnswer && hasProgress
-      ? .appendEntriesResponse : nil
-  }
+  // MARK: - Whether the line is about the message
 
   /// Whether the term is the message's, and the line is about the message itself.
-  private func isCertain(_ match: RuleMatch, _ values: FieldValues, of object: Int, isAlone: Bool) -> Bool {
+  private func isCertain(_ match: RuleMatch, _ values: FieldValues, isAlone: Bool) -> Bool {
     guard let type = match.messageType, match[.message(.term)] != nil else { return false }
-    let isAboutVote = [.requestVoteRequest, .requestVoteResponse].contains(type)
-    if isAboutVote, style.hidesPreVotes, !values.has(.isPreVote) { return false }
-    let termObject = values.used.first { $0.meaning == .term }?.object
-    let isBesideServer =
-      record.fields.contains { $0.meaning == .server && $0.object == termObject }
-      || termObject == 0 && line.record == nil
-    if isBesideServer, wording.sends != true || line.record == nil { return false }
-    guard type.isRequest else {
-      if !isAlone || values.has(.sender) && values.has(.receiver) { return true }
-      // The caller of an RPC prints the reply beside the verb of its request.
-      let isDirected = match.details.hasDirection && !match.isAnonymousReply
-      return !wording.sendsAndReceives && (wording.namesReply || isDirected && !mayBeOfCaller)
-    }
-    // A reply's line may print only the request that it answers.
-    var named = values
-    let author = named.server(type == .appendEntriesRequest ? .leader : .candidate).map(style.name)
-    let isOfAuthor = author == nil || author == match[.message(.from)].map(style.name)
-    return !isAlone || isOfAuthor && !wording.namesReply
+    let isAboutVote = type == .requestVoteRequest || type == .requestVoteResponse
+    let mayBePreVote = isAboutVote && style.hidesPreVotes && !values.has(.isPreVote)
+    guard !mayBePreVote, !mayHaveServersTerm(values) else { return false }
+    guard isAlone else { return true }
+    return type.isRequest ? isAboutRequest(match, of: type, values) : isAboutReply(match, values)
   }
 
-  /// Whether the line may show what a request has returned, as in `sendRequestVote to 2: {…}`.
-  private var mayBeOfCaller: Bool { line.record == nil && wording.sends == true }
+  /// Whether the term may be the server's own and not the message's, unless a record says that the server sends it.
+  private func mayHaveServersTerm(_ values: FieldValues) -> Bool {
+    let termObject = values.used.first { $0.meaning == .term }?.object
+    let isBesideServer = record.fields.contains { $0.meaning == .server && $0.object == termObject }
+    if isSentence { return isBesideServer || termObject == 0 }
+    return isBesideServer && wording.sends != true
+  }
+
+  /// A reply's line may print only the request that it answers.
+  private func isAboutRequest(_ match: RuleMatch, of type: MessageType, _ values: FieldValues) -> Bool {
+    guard !wording.namesReply else { return false }
+    var values = values
+    guard let author = values.server(type.authorField).map(style.name) else { return true }
+    return author == match[.message(.from)].map(style.name)
+  }
+
+  private func isAboutReply(_ match: RuleMatch, _ values: FieldValues) -> Bool {
+    if values.has(.sender), values.has(.receiver) { return true }
+    if wording.sendsAndReceives { return false }
+    if wording.namesReply { return true }
+    // The caller of an RPC prints the reply beside the verb of its request, as in `sendRequestVote to 2: {…}`.
+    let mayBeOfCaller = isSentence && wording.sends == true
+    return match.details.hasDirection && !match.isAnonymousReply && !mayBeOfCaller
+  }
+
+  // MARK: - The message
 
   /// The message of a type.
   func match(_ type: MessageType, _ values: inout FieldValues, server stated: String?) -> RuleMatch {
@@ -119,9 +115,7 @@ struct PrintedCall {
     var receiver = values.server(.receiver) ?? named(wording.receiver)
     if wording.sends == true { receiver = receiver ?? values.server(.peer) }
     if wording.sends == false { sender = sender ?? values.server(.peer) }
-    if type.isRequest {
-      sender = sender ?? values.server(type == .appendEntriesRequest ? .leader : .candidate)
-    }
+    if type.isRequest { sender = sender ?? values.server(type.authorField) }
     match.supply(.message(.from), sender)
     match.supply(.message(.to), receiver)
     match.details.hasDirection = wording.sends != nil
@@ -145,17 +139,28 @@ struct PrintedCall {
       match.details.entries = values.entries()
       return nil
     default:
-      let stated =
-        values.first([.granted, .success, .vote], \.boolean)
-        ?? values.first([.rejected], \.boolean).map { !$0 }
-      let worded = wording.has(Vocabulary.refusals) ? false : wording.has(Vocabulary.grants) ? true : nil
-      guard type == .appendEntriesResponse, stated != false, let index = values.first([.matchIndex], \.number)
-      else { return stated ?? worded }
-      // Without an answer, a program acknowledges by a positive index.
-      guard stated == true || index > 0 else { return nil }
-      match.supply(.message(.matchIndex), String(index))
-      return true
+      return supplyAnswer(of: type, &values, to: &match)
     }
+  }
+
+  /// - Returns: whether the reply grants or accepts.
+  private func supplyAnswer(of type: MessageType, _ values: inout FieldValues, to match: inout RuleMatch)
+    -> Bool?
+  {
+    let stated =
+      values.first([.granted, .success, .vote], \.boolean)
+      ?? values.first([.rejected], \.boolean).map { !$0 }
+    guard type == .appendEntriesResponse, stated != false, let index = values.first([.matchIndex], \.number)
+    else { return stated ?? wordedAnswer }
+    // Without an answer, a program acknowledges by a positive index.
+    guard stated == true || index > 0 else { return nil }
+    match.supply(.message(.matchIndex), String(index))
+    return true
+  }
+
+  private var wordedAnswer: Bool? {
+    if wording.has(Vocabulary.refusals) { return false }
+    return wording.has(Vocabulary.grants) ? true : nil
   }
 
   /// A line with a request and its reply, which either the caller or the handler prints.
@@ -164,29 +169,33 @@ struct PrintedCall {
     guard let own = server.map(style.name), let author = values.server(.leader, .candidate) else {
       return nil
     }
-    func directed(_ match: RuleMatch, _ name: EventName, from sender: String?, to receiver: String?)
-      -> RuleMatch
-    {
-      var message = match
-      message.rule.slots = match.rule.slots.map {
-        [.field(.message(.from)), .field(.message(.to))].contains($0) ? .ignored : $0
-      }
-      message.rule.events = [EventRule(name: name, settings: match.rule.events[0].settings)]
-      return message.supplying(.message(.from), sender).supplying(.message(.to), receiver)
-    }
     guard style.name(author) == own else {
-      var received = directed(request, .messageReceived, from: author, to: nil)
-      received.details.sequel = [directed(reply, .messageSent, from: nil, to: author)]
+      var received = request.directed(.messageReceived, from: author, to: nil)
+      received.details.sequel = [reply.directed(.messageSent, from: nil, to: author)]
       return received
     }
     // The request was sent some time ago, so only its reply is a step of this line.
-    let peer = [reply[.message(.from)], reply[.message(.to)], values.server(.peer)].compactMap { $0 }.first {
-      style.name($0) != own
+    let named = [reply[.message(.from)], reply[.message(.to)], values.server(.peer)].compactMap { $0 }
+    guard let peer = named.first(where: { style.name($0) != own }) else { return nil }
+    return reply.directed(.messageReceived, from: peer, to: nil)
+  }
+}
+
+extension RuleMatch {
+  /// The same message in another event, between other servers.
+  fileprivate func directed(_ name: EventName, from sender: String?, to receiver: String?) -> RuleMatch {
+    var message = self
+    message.rule.slots = rule.slots.map {
+      [.field(.message(.from)), .field(.message(.to))].contains($0) ? .ignored : $0
     }
-    return peer.map { directed(reply, .messageReceived, from: $0, to: nil) }
+    message.rule.events = [EventRule(name: name, settings: rule.events[0].settings)]
+    return message.supplying(.message(.from), sender).supplying(.message(.to), receiver)
   }
 }
 
 extension MessageType {
   var isRequest: Bool { [.requestVoteRequest, .preVoteRequest, .appendEntriesRequest].contains(self) }
+
+  /// The field in which a request names its sender.
+  fileprivate var authorField: FieldMeaning { self == .appendEntriesRequest ? .leader : .candidate }
 }
