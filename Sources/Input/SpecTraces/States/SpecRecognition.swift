@@ -28,25 +28,26 @@ struct SpecRecognition {
   mutating func newNetworks(from old: SpecState, to new: SpecState, _ reading: SpecReading) -> [SpecPlace] {
     let changed = channels.filter { $0.value(in: old) != $0.value(in: new) }
     channels.removeAll { changed.contains($0) }
-    return changed.filter { place in
-      let networks = [old, new].compactMap { place.value(in: $0) }.compactMap {
-        try? SpecNetwork($0, reading)
-      }
-      return networks.count == 2 && networks[0].isUnderstood && networks[0].packets.isEmpty
-        && networks[1].packets.values.contains {
-          $0.message?.body.isResponse == false || reading.layout.messages != nil
-        }
-    }
+    return changed.filter { Self.gainsFirstMessages($0, from: old, to: new, reading) }
+  }
+
+  private static func gainsFirstMessages(
+    _ place: SpecPlace, from old: SpecState, to new: SpecState, _ reading: SpecReading
+  ) -> Bool {
+    let values = [old, new].compactMap { place.value(in: $0) }
+    let networks = values.compactMap { try? SpecNetwork($0, reading) }
+    guard networks.count == 2, networks[0].isUnderstood, networks[0].packets.isEmpty else { return false }
+    // Only a further network may begin with something other than a request.
+    if reading.layout.messages != nil { return !networks[1].packets.isEmpty }
+    return networks[1].packets.values.contains { $0.message?.body.isResponse == false }
   }
 
   /// Adds the variables that a step reveals to the layout, and returns their concepts.
   mutating func recognize(from old: SpecState, to new: SpecState, _ reading: inout SpecReading)
     -> [SpecConcept]
   {
-    let wanted = [SpecConcept.currentTerm, .votedFor, .log, .commitIndex, .votesGranted].filter {
-      reading.layout.places[$0] == nil && reading.layout.unread[$0] == nil
-        && ($0 != .currentTerm || reading.layout.globalTerm == nil && !hasSeenCampaign)
-    }
+    let concepts: [SpecConcept] = [.currentTerm, .votedFor, .log, .commitIndex, .votesGranted]
+    let wanted = concepts.filter { isWanted($0, in: reading.layout) }
     if wanted.contains(.currentTerm) {
       hasSeenCampaign = reading.layout.servers.contains(
         where: Step(old: old, new: new, reading: reading).campaigns)
@@ -65,7 +66,24 @@ struct SpecRecognition {
     return wanted.filter { reading.layout.places[$0] != nil }
   }
 
+  private func isWanted(_ concept: SpecConcept, in layout: SpecLayout) -> Bool {
+    guard layout.places[concept] == nil, layout.unread[concept] == nil else { return false }
+    guard concept == .currentTerm else { return true }
+    return layout.globalTerm == nil && !hasSeenCampaign
+  }
+
+  /// Two consecutive states, which may show what a variable is.
   private struct Step {
+    /// The change of a variable at one server.
+    private struct Change {
+      let place: SpecPlace
+      let server: String
+      let from: SpecValue
+      let to: SpecValue
+
+      var rises: Bool { (to.naturalNumber ?? 0) > (from.naturalNumber ?? .max) }
+    }
+
     let old: SpecState
     let new: SpecState
     let reading: SpecReading
@@ -75,30 +93,46 @@ struct SpecRecognition {
       return reading.layout.servers.contains { name in
         guard let from = place.value(of: name, in: old), let to = place.value(of: name, in: new), from != to
         else { return false }
-        switch concept {
-        case .currentTerm:
-          return campaigns(name) && role(name, in: old) != .candidate && rises(from, to)
-            && !place.mentions(["count", "ctr", "num", "time", "vote"])
-        case .votedFor:
-          return reading.serverID(from) == nil && !place.mentions(["count", "ctr", "num", "votes"])
-            && (to.variant?.value ?? to).serverName.map { role($0, in: new) == .candidate } == true
-            && (!to.isNumber || place.mentions(["vote"]))
-        case .log: return place.holds(in: old) { $0.elements == [] } && isFirstEntry(to, of: name)
-        case .votesGranted:
-          let voters = to.elements?.compactMap(\.serverName) ?? []
-          return from.elements == [] && !voters.isEmpty && role(name, in: new) == .candidate
-            && voters.allSatisfy { reading.layout.value(.votedFor, of: $0, in: new)?.serverName == name }
-            && !place.mentions(["respon", "repl", "answer", "request", "sent", "ask", "pre"])
-        default:
-          // Other indices move in the same way, so the name has to agree.
-          return place.mentions(["commit"]) && !place.mentions(["term", "epoch", "count", "ctr", "num"])
-            && role(name, in: new) == .leader && from.integer == 0 && rises(from, to)
+        let change = Change(place: place, server: name, from: from, to: to)
+        return switch concept {
+        case .currentTerm: isOfTerm(change)
+        case .votedFor: isOfVote(change)
+        case .log: place.holds(in: old) { $0.elements == [] } && isFirstEntry(to, of: name)
+        case .votesGranted: isOfGrantedVotes(change)
+        default: isOfCommitIndex(change)
         }
       }
     }
 
-    private func rises(_ from: SpecValue, _ to: SpecValue) -> Bool {
-      (to.naturalNumber ?? 0) > (from.naturalNumber ?? .max)
+    private func isOfTerm(_ change: Change) -> Bool {
+      guard campaigns(change.server), role(change.server, in: old) != .candidate else { return false }
+      return change.rises && !change.place.mentions(["count", "ctr", "num", "time", "vote"])
+    }
+
+    private func isOfVote(_ change: Change) -> Bool {
+      guard reading.serverID(change.from) == nil else { return false }
+      guard !change.place.mentions(["count", "ctr", "num", "votes"]) else { return false }
+      let vote = change.to.variant?.value ?? change.to
+      guard let candidate = vote.serverName, role(candidate, in: new) == .candidate else { return false }
+      // A number may equal a candidate's name by chance.
+      return !change.to.isNumber || change.place.mentions(["vote"])
+    }
+
+    private func isOfGrantedVotes(_ change: Change) -> Bool {
+      guard change.from.elements == [], role(change.server, in: new) == .candidate else { return false }
+      guard let voters = change.to.elements?.compactMap(\.serverName), !voters.isEmpty else { return false }
+      let allVotedForIt = voters.allSatisfy {
+        reading.layout.value(.votedFor, of: $0, in: new)?.serverName == change.server
+      }
+      return allVotedForIt
+        && !change.place.mentions(["respon", "repl", "answer", "request", "sent", "ask", "pre"])
+    }
+
+    /// Other indices move in the same way, so the name has to agree.
+    private func isOfCommitIndex(_ change: Change) -> Bool {
+      guard change.place.mentions(["commit"]) else { return false }
+      guard !change.place.mentions(["term", "epoch", "count", "ctr", "num"]) else { return false }
+      return role(change.server, in: new) == .leader && change.from.integer == 0 && change.rises
     }
 
     private func role(_ name: String, in state: SpecState) -> Role? {
