@@ -1,4 +1,7 @@
 /// A value of a message that may be the server which logged it.
+///
+/// It lists every candidate of one line with its form, and does not choose among them. A form must be the same in all lines that one
+/// statement prints, so it never holds the value itself.
 struct ServerMention {
   enum Form: Hashable {
     /// Marked as a server by a label or a usual prefix: `Node 2`, `id=alpha`, `S1`.
@@ -15,6 +18,28 @@ struct ServerMention {
     case port(after: Character?)
     /// A field that names the server in some programs only, such as `id`.
     case field(FieldMeaning)
+  }
+
+  /// What precedes a value in its line.
+  private struct Context {
+    let tokens: ArraySlice<Phrase.Token>
+    /// The tokens without a stop at their end.
+    let label: ArraySlice<Phrase.Token>
+    let wordCount: Int
+    /// The text since the previous value.
+    let text: String
+    /// The punctuation before the value.
+    let mark: Character?
+    let isLabelled: Bool
+
+    init(_ pieces: [MessagePiece], _ place: Int, after tokens: ArraySlice<Phrase.Token>, wordCount: Int) {
+      self.tokens = tokens
+      self.wordCount = wordCount
+      label = tokens.last == .stop ? tokens.dropLast() : tokens
+      text = if place > 0, case .text(let text) = pieces[place - 1] { text } else { "" }
+      mark = text.last { $0 != " " }.flatMap { $0.isLetter ? nil : $0 }
+      isLabelled = mark != "," && ServerMention.isLabel(label, wordCount: wordCount)
+    }
   }
 
   /// Words that introduce the logging server anywhere in a line.
@@ -40,7 +65,8 @@ struct ServerMention {
     let fields = [FieldMeaning.server, .possibleServer, .peer].compactMap { name in
       line.fields[name].map { place in
         let isCode = name == .possibleServer && mayBeCode(line.pieces[place].value ?? "")
-        return ServerMention(place: place, form: name == .server ? .labelled : isCode ? .code : .field(name))
+        if isCode { return ServerMention(place: place, form: .code) }
+        return ServerMention(place: place, form: name == .server ? .labelled : .field(name))
       }
     }
     return fields + all(in: line.wording, phrase)
@@ -85,41 +111,56 @@ struct ServerMention {
     var rest = tokens.last == .stop ? tokens.dropLast() : tokens
     while let last = rest.last, last.isOne(of: labels) || last.isOne(of: openingLabels) { rest.removeLast() }
     guard let last = rest.last else { return false }
+    if last.isOne(of: prepositions) || last == .backArrow { return true }
     // An arrow after a value that is not a name closes a tag such as `<main>`.
-    return last.isOne(of: prepositions) || last == .backArrow
-      || last == .arrow && tokens.last != .stop && rest.dropLast().contains { $0.place != nil }
+    guard last == .arrow, tokens.last != .stop else { return false }
+    return rest.dropLast().contains { $0.place != nil }
   }
 
   private static func form(
     _ pieces: [MessagePiece], _ place: Int, after tokens: ArraySlice<Phrase.Token>, wordCount: Int
   ) -> Form? {
-    let text = if place > 0, case .text(let text) = pieces[place - 1] { text } else { "" }
-    let label = tokens.last == .stop ? tokens.dropLast() : tokens
-    let endsInComma = text.last { $0 != " " } == ","
-    let isLabelled = !endsInComma && isLabel(label, wordCount: wordCount)
-    let mark = text.last { $0 != " " }.flatMap { $0.isLetter ? nil : $0 }
+    let context = Context(pieces, place, after: tokens, wordCount: wordCount)
     switch pieces[place] {
-    case .number(let digits):
-      if isLabelled, mayBeCode(digits), text.hasSuffix(":") || label.last == .word("id", isJoined: false) {
-        return .code
-      }
-      if isLabelled { return text.hasSuffix("-") && wordCount > reach ? nil : .labelled }
-      let followsWord = mark == nil && wordCount > 0
-      guard wordCount <= 1, !followsWord, !ValueMeaning(after: tokens).isNumbered else { return nil }
-      return digits.utf8.count <= 2 ? .number(after: mark) : digits.utf8.count <= 5 ? .port(after: mark) : nil
+    case .number(let digits): return form(ofNumber: digits, context)
     case .name: return .labelled
-    case .word(let word):
-      if let name = ServerName(word) {
-        if isLabelled { return .labelled }
-        // In `stepping down, n2 has a higher term`, the name is another server's.
-        guard !label.dropLast().has(steps) else { return nil }
-        if name.isUsual, wordCount <= 2 * reach { return .labelled }
-        return wordCount <= reach ? .name(name.prefix) : nil
-      }
-      if isLabelled, text.hasSuffix("=") || isIdentifier(word) { return .labelled }
-      return wordCount <= reach && isIdentifier(word) ? .identifier(after: mark) : nil
+    case .word(let word): return form(ofWord: word, context)
     case .text, .list, .command: return nil
     }
+  }
+
+  private static func form(ofNumber digits: String, _ context: Context) -> Form? {
+    if context.isLabelled { return form(ofLabelledNumber: digits, context) }
+    let followsWord = context.mark == nil && context.wordCount > 0
+    guard context.wordCount <= 1, !followsWord else { return nil }
+    guard !ValueMeaning(after: context.tokens).isNumbered else { return nil }
+    switch digits.utf8.count {
+    case ...2: return .number(after: context.mark)
+    case ...5: return .port(after: context.mark)
+    default: return nil
+    }
+  }
+
+  private static func form(ofLabelledNumber digits: String, _ context: Context) -> Form? {
+    if mayBeCode(digits) {
+      let followsBareID = context.label.last == .word("id", isJoined: false)
+      if followsBareID || context.text.hasSuffix(":") { return .code }
+    }
+    let isLateSuffix = context.text.hasSuffix("-") && context.wordCount > reach
+    return isLateSuffix ? nil : .labelled
+  }
+
+  private static func form(ofWord word: String, _ context: Context) -> Form? {
+    let isEarly = context.wordCount <= reach
+    guard let name = ServerName(word) else {
+      if context.isLabelled, context.text.hasSuffix("=") || isIdentifier(word) { return .labelled }
+      return isEarly && isIdentifier(word) ? .identifier(after: context.mark) : nil
+    }
+    if context.isLabelled { return .labelled }
+    // In `stepping down, n2 has a higher term`, the name is another server's.
+    guard !context.label.dropLast().has(steps) else { return nil }
+    if name.isUsual, context.wordCount <= 2 * reach { return .labelled }
+    return isEarly ? .name(name.prefix) : nil
   }
 
   /// Whether a number is too large for servers that are counted from one.
@@ -129,11 +170,12 @@ struct ServerMention {
   private static func isLabel(_ tokens: ArraySlice<Phrase.Token>, wordCount: Int) -> Bool {
     guard case .word(let word, let isJoined)? = tokens.last else { return false }
     guard word == "id" || word == "name" else {
-      return labels.contains(word) || openingLabels.contains(word) && wordCount < reach
+      let opensLine = wordCount < reach && openingLabels.contains(word)
+      return opensLine || labels.contains(word)
     }
     guard isJoined, let owner = tokens.dropLast().last?.word else { return word == "id" }
-    return labels.contains(owner) || ["my", "local", "raft"].contains(owner)
-      || owner == "peer" && wordCount <= 2 * reach
+    if labels.contains(owner) || ["my", "local", "raft"].contains(owner) { return true }
+    return owner == "peer" && wordCount <= 2 * reach
   }
 
   /// Whether a word can be an ID or an address, and is not a pointer, a duration or a source location.
@@ -143,8 +185,10 @@ struct ServerMention {
     else { return false }
     let host = word.prefix { $0 != ":" }
     let isSource = [".go", ".c", ".cc", ".cpp", ".rs", ".py", ".java"].contains(where: host.hasSuffix)
+    guard !isSource else { return false }
     let isAddress = host.count { $0 == "." } == 3
-    return !isSource
-      && (isAddress || bytes.contains(where: \.isLetter) || host.count < word.count && host.contains("."))
+    if isAddress || bytes.contains(where: \.isLetter) { return true }
+    let hasPort = host.count < word.count
+    return hasPort && host.contains(".")
   }
 }

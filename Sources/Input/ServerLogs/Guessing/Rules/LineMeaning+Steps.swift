@@ -43,12 +43,10 @@ extension LineMeaning {
     let isReceived = phrase.has(["received", "receive", "recv", "got"]) || phrase.has(Vocabulary.responses)
     let isRequest = phrase.words.contains { $0.hasPrefix("req") }
     let hasTwoEnds = fields[.sender] != nil && fields[.receiver] != nil
-    guard phrase.has(Vocabulary.votes), !isRefused, !isReceived, !hasTwoEnds, isGranted || !isRequest
-    else { return nil }
-    let candidate = [FieldMeaning.candidate, .vote, .receiver, .peer].compactMap { fields[$0] }.first {
-      $0 != server
-    }
-    return candidate.map { .votes(for: $0) }
+    let onlyAsks = isRequest && !isGranted
+    guard phrase.has(Vocabulary.votes), !isRefused, !isReceived, !hasTwoEnds, !onlyAsks else { return nil }
+    let candidates = [FieldMeaning.candidate, .vote, .receiver, .peer].compactMap { fields[$0] }
+    return candidates.first { $0 != server }.map { .votes(for: $0) }
   }
 
   /// The names of events that would be too vague in a sentence.
@@ -77,7 +75,8 @@ extension LineMeaning {
       if isFirstPerson || subject != .word || phrase.isElectedItself { take(role) }
       return
     }
-    if role == .leader, !isFirstPerson || place != server { return see(place) }
+    let speaksOfItself = isFirstPerson && place == server
+    if role == .leader, !speaksOfItself { return see(place) }
     if place == server || server == nil { take(role) }
   }
 
@@ -90,14 +89,15 @@ extension LineMeaning {
   }
 
   private mutating func take(_ role: Role) {
-    guard !phrase.isAboutPreVote || role == .follower || phrase.endsPreVote else { return }
+    let isStillInPreVote = phrase.isAboutPreVote && role != .follower && !phrase.endsPreVote
+    guard !isStillInPreVote else { return }
     event = role == .candidate ? .campaignStarted : .roleChanged
     if role == .candidate {
       server = server ?? fields[.candidate]
     } else {
       set(.event(.role), to: role.rawValue)
     }
-    fill(.ownTerm, terms.own ?? (terms.unquoted.count == 1 ? terms.unquoted[0] : nil))
+    fill(.ownTerm, terms.own ?? terms.unquoted.sole)
     // A message's term may turn a server into a follower, but it is not the term that the server leads.
     mention(role == .leader ? terms.unquoted : terms.all)
   }
@@ -107,7 +107,7 @@ extension LineMeaning {
     event = .leaderObserved
     fill(.event(.leader), leader)
     let stated = terms.unquoted.filter { $0 != terms.own }
-    fill(.ownTerm, stated.count == 1 ? stated[0] : terms.own)
+    fill(.ownTerm, stated.sole ?? terms.own)
   }
 
   private mutating func vote(for candidate: Int?) {
@@ -162,10 +162,17 @@ extension LineMeaning {
     if let answer = message.answer {
       set(.message(message.type == .appendEntriesResponse ? .success : .voteGranted), to: answer ? 1 : 0)
     }
-    if message.sender != server || !message.isSent { fill(.message(.from), message.sender) }
-    if message.receiver != server || message.isSent { fill(.message(.to), message.receiver) }
-    if style.hidesPreVotes, message.type == .requestVoteRequest { return }
-    guard !phrase.isAboutPreVote, !message.isAboutOutcome || !terms.quoted.isEmpty else { return }
-    fill(.message(.term), terms.ofSubject)
+    let isSentByServer = message.isSent && message.sender == server
+    let isReceivedByServer = !message.isSent && message.receiver == server
+    if !isSentByServer { fill(.message(.from), message.sender) }
+    if !isReceivedByServer { fill(.message(.to), message.receiver) }
+    if showsTerm(of: message) { fill(.message(.term), terms.ofSubject) }
+  }
+
+  /// False for what may be a pre-vote, whose term nobody has yet, and for an outcome that quotes no term.
+  private func showsTerm(of message: PrintedMessage) -> Bool {
+    if style.hidesPreVotes, message.type == .requestVoteRequest { return false }
+    if phrase.isAboutPreVote { return false }
+    return !message.isAboutOutcome || !terms.quoted.isEmpty
   }
 }
