@@ -2,6 +2,15 @@
 struct SecretPair {
   private typealias Field = (name: Range<Int>, value: Int)
 
+  /// The signs that a secret's name in a list is a key, and not a word of a sentence.
+  private struct ListedKey {
+    let isPath: Bool
+    let isString: Bool
+    let followsVerb: Bool
+
+    var isPlainString: Bool { isString && !isPath }
+  }
+
   let text: ScannedText
 
   /// The most bytes between a key and its value.
@@ -82,8 +91,9 @@ struct SecretPair {
   /// Whether the last word of a name has these letters.
   private func ends(_ name: Range<Int>, with letters: StaticString) -> Bool {
     let start = name.upperBound - letters.utf8CodeUnitCount
-    return start >= name.lowerBound && (start == name.lowerBound || !text[start - 1].isAlphanumeric)
-      && text.has(letters: letters, at: start)
+    guard start >= name.lowerBound else { return false }
+    let beginsWord = start == name.lowerBound || !text[start - 1].isAlphanumeric
+    return beginsWord && text.has(letters: letters, at: start)
   }
 
   /// Where the values begin in an object that wraps a secret, as in `password: {value: …}`.
@@ -96,27 +106,52 @@ struct SecretPair {
       let field = SecretField(ofKey: name, in: text)
     else { return nil }
     let closed = text.quoteEnd(at: name.upperBound)
-    let start = text.end(from: closed ?? name.upperBound) { text.has(oneOf: ", ", at: $0) }
+    let nameEnd = closed ?? name.upperBound
+    let start = text.end(from: nameEnd) { text.has(oneOf: ", ", at: $0) }
     let quoted = text.quotedValue(at: start)
-    let bare = start..<text.end(from: start) { text[$0] > 0x20 && !text.has(oneOf: ",)]}\"\\", at: $0) }
-    let item = quoted ?? bare
-    let isLabel = text.has(oneOf: ":=", at: text.quoteEnd(at: item.upperBound) ?? item.upperBound)
-    guard start > closed ?? name.upperBound, !isLabel else { return nil }
+    let isQuoted = quoted != nil
+    let item = quoted ?? bareItem(at: start)
+    let itemEnd = text.quoteEnd(at: item.upperBound) ?? item.upperBound
+    let isLabel = text.has(oneOf: ":=", at: itemEnd)
+    guard start > nameEnd, !isLabel else { return nil }
 
+    let first = startOfPath(endingIn: name)
+    let key = ListedKey(
+      isPath: isPath,
+      isString: closed != nil && text.has(oneOf: "\"'", at: first - 1),
+      followsVerb: followsVerb(first, mayBeProse: !isPath))
+    // A longer list that has the word is probably one of names.
+    let endsTuple = isQuoted && text.has(oneOf: ")]", at: itemEnd)
+    let isPasswordPair = field == .password && key.isPlainString && endsTuple && !followsString(first)
+    let isSecret =
+      isPasswordPair || looksSecret(item, after: key) || isStored(item, isQuoted: isQuoted, under: key)
+    return isSecret ? field.secret(in: item, of: text, mayBeProse: false) : nil
+  }
+
+  private func bareItem(at start: Int) -> Range<Int> {
+    start..<text.end(from: start) { text[$0] > 0x20 && !text.has(oneOf: ",)]}\"\\", at: $0) }
+  }
+
+  private func startOfPath(endingIn name: Range<Int>) -> Int {
     var first = name.lowerBound
     while text[first - 1].isAlphanumeric || text.has(oneOf: "_-./", at: first - 1) { first -= 1 }
-    let isString = closed != nil && text.has(oneOf: "\"'", at: first - 1)
-    let hasVerb = followsVerb(first, mayBeProse: !isPath)
+    return first
+  }
+
+  /// Whether an item has the form of a password or a token, and follows more than a word of a sentence.
+  private func looksSecret(_ item: Range<Int>, after key: ListedKey) -> Bool {
+    guard key.followsVerb || key.isPath || key.isString else { return false }
     let form = RandomText(text.bytes[item])
-    let looksSecret = (hasVerb || isPath || isString) && (form.isPassword || form.isToken)
+    return form.isPassword || form.isToken
+  }
+
+  /// Whether the list stores an item under the key, whatever the item looks like.
+  private func isStored(_ item: Range<Int>, isQuoted: Bool, under key: ListedKey) -> Bool {
+    if isQuoted, key.followsVerb { return true }
+    let hasSecondSign = isQuoted ? key.isString : key.followsVerb
+    guard key.isPath, hasSecondSign else { return false }
     // A list of paths or a sentence may also go on after a path.
-    let isPlainItem = !text.bytes[item].contains { $0.isOne(of: "/=") } && !text.has(" ", at: item.upperBound)
-    // A longer list that has the word is probably one of names.
-    let endsTuple = text.has(oneOf: ")]", at: text.quoteEnd(at: item.upperBound) ?? item.upperBound)
-    let isPasswordPair = field == .password && !isPath && isString && endsTuple && !followsString(first)
-    let isStoredString = hasVerb || isPasswordPair || isPath && isString && isPlainItem
-    let isStored = quoted != nil ? isStoredString : hasVerb && isPath && isPlainItem
-    return looksSecret || isStored ? field.secret(in: item, of: text, mayBeProse: false) : nil
+    return !text.bytes[item].contains { $0.isOne(of: "/=") } && !text.has(" ", at: item.upperBound)
   }
 
   /// Whether another string of the same list precedes the one whose content begins at an offset.
