@@ -99,7 +99,7 @@ extension EventSelection {
   }
 
   mutating func takeWords(of script: SequenceScript) {
-    fields = script.fields
+    fields = DecidingFields(script).all
     asides = script.asides(SequenceWords(self, symbols: script.sentences.symbols))
   }
 
