@@ -87,3 +87,23 @@ struct PooledEvents {
   }
 
 }
+
+extension PooledEvents {
+  /// For each kept event, the latest omitted event of every server, if it has one since the previous kept event.
+  func latest(before kept: [SelectedEvent]) -> [SelectedEvent] {
+    let ordinals = Set(kept.map(\.ordinal))
+    var result: [SelectedEvent] = []
+    var pending: [SelectedEvent] = []
+    for var selected in pool.sorted(by: { $0.displayKey < $1.displayKey }) {
+      pending.removeAll { $0.event.server == selected.event.server }
+      if ordinals.contains(selected.ordinal) {
+        result += pending
+        pending = []
+      } else {
+        selected.event.kind = .observed
+        pending.append(selected)
+      }
+    }
+    return result
+  }
+}
