@@ -100,7 +100,11 @@ struct SelectionBuilder {
     var selection = selection(drawing: drawn)
     selection.drawsEachStep = pass.hasMessages && whole != nil
     let isOfCluster = symbols.hasServerLogs || marks.finding == nil
-    selection.beats = isOfCluster ? story.beats : story.scene(SequenceWords(selection, symbols: symbols))
+    if isOfCluster {
+      selection.beats = story.beats
+    } else {
+      selection.beats = ViolationScene(story, SequenceWords(selection, symbols: symbols)).scene
+    }
     selection.isStory = true
     // What a diagnosis guesses about silent servers would only distract from such a story.
     if selection.isStoryOfLines { selection.conditions = ConditionPlacement() }

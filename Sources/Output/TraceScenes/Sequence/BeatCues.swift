@@ -41,7 +41,7 @@ struct BeatCues {
   private func lines(for beat: Beat) -> [String]? {
     let selected = ordered.events[beat.place]
     if let claim = wrongClaim(of: beat) { return [claim] }
-    if let term = script.ledTerm(at: beat) {
+    if let term = script.messages.ledTerm(at: beat) {
       return script.leadership(in: term, at: beat.place) + append(besideElection: beat, in: term).asList
     }
     if isAppendShownByRequest(beat) { return [] }
@@ -63,7 +63,7 @@ struct BeatCues {
   private func wrongClaim(of beat: Beat) -> String? {
     let isSending = ordered.events[beat.place].event.departingMessage != nil
     guard beat.part == .wrongStep, isSending, script.isToldByArrows(beat.place) else { return nil }
-    if let term = script.ledTerm(at: beat) { return "acts as leader of term \(term)" }
+    if let term = script.messages.ledTerm(at: beat) { return "acts as leader of term \(term)" }
     guard beats.argument.isAboutCommits, beats.argument.leader != nil else { return nil }
     return (beat.statement?.commitIndex).map { "commits up to entry \($0)" }
   }
@@ -114,7 +114,7 @@ struct BeatCues {
     let supporters = backing.filter { $0.body.isResponse }.map(\.source).uniqued
     guard !supporters.isEmpty else { return nil }
     let names = sentences.names(supporters)
-    guard script.ledTerm(at: beat) != nil else { return "acknowledged by \(names)" }
+    guard script.messages.ledTerm(at: beat) != nil else { return "acknowledged by \(names)" }
     return supporters.count == 1 ? "with the vote of \(names)" : "with the votes of \(names)"
   }
 
@@ -134,7 +134,7 @@ struct BeatCues {
 
   /// Nil if the beat may as well have answered another request.
   private func answeredRequest(of beat: Beat) -> Message? {
-    let places = script.ownMessages(of: beat).first ?? []
+    let places = script.messages.own(of: beat).first ?? []
     guard places.allSatisfy({ ordered.rivals[$0] == nil }) else { return nil }
     return script.drawnMessages(among: places).first { !$0.body.isResponse && $0.source != beat.server }
   }

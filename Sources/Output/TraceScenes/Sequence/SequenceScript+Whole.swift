@@ -37,7 +37,8 @@ extension SequenceScript {
     // A beat announces its leader even if its event is not among these.
     let signs = beats.all.filter { !places.contains($0.place) }
     var leaders = Set(
-      signs.compactMap { beat in ledTerm(at: beat).map { ServerTerm(server: beat.server, term: $0) } })
+      signs.compactMap { beat in messages.ledTerm(at: beat).map { ServerTerm(server: beat.server, term: $0) }
+      })
     var notes: [Int: Cue] = [:]
     for place in places {
       let selected = ordered.events[place]

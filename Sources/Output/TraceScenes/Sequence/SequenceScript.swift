@@ -4,6 +4,9 @@ import TraceFormat
 /// The rows that a sequence diagram draws for a story: its beats, and as many of the messages behind them as fit.
 ///
 /// Mermaid, SVG and the viewer draw the same script. A "place" is an index into the ordered events.
+///
+/// `BeatMessages` lists the exchanges that are worth drawing, and this type adds each one that still fits. `ScriptCues` then words the
+/// drawn events, so `rowCount` must count a row for everything that a diagram makes of them.
 package struct SequenceScript {
   /// What is written at an event.
   package struct Cue: Sendable {
@@ -73,7 +76,7 @@ package struct SequenceScript {
     self.sentences = sentences
     self.drawsBroadcasts = drawsBroadcasts
     for beat in beats.all {
-      backings[beat.place] = backing(of: beat).filter { ordered.message(at: $0) != nil }
+      backings[beat.place] = messages.backing(of: beat).filter { ordered.message(at: $0) != nil }
     }
     if isBrief { faults = faultsBetweenBeats }
     let drawn = places.subtracting(signs).sorted()
@@ -92,18 +95,21 @@ package struct SequenceScript {
     self.ordered = ordered
     self.beats = beats
     self.sentences = sentences
-    for beat in beats.all {
-      guard let term = ordered.events[beat.place].before.ledTerm, beats.argument.reason != nil else {
-        continue
-      }
-      addElection(of: ServerTerm(server: beat.server, term: term), before: beat.place)
-    }
-    for beat in beats.all { backings[beat.place] = backing(of: beat) }
+    if beats.argument.reason != nil { addElectionsOfActors() }
+    for beat in beats.all { backings[beat.place] = messages.backing(of: beat) }
     faults = faultsBetweenBeats
     let ranked = beats.all.reversed().sorted { $0.rank < $1.rank }
-    let wanted = ranked.flatMap(ownMessages) + deliveries + replies + ranked.compactMap { backings[$0.place] }
+    let own = ranked.flatMap(messages.own)
+    let wanted = own + messages.deliveries + messages.replies + ranked.compactMap { backings[$0.place] }
     for places in wanted where !exchanged.isSuperset(of: places) {
       add(places, within: rowMaximum)
+    }
+  }
+
+  private mutating func addElectionsOfActors() {
+    for beat in beats.all {
+      guard let term = ordered.events[beat.place].before.ledTerm else { continue }
+      addElection(of: ServerTerm(server: beat.server, term: term), before: beat.place)
     }
   }
 
@@ -111,20 +117,25 @@ package struct SequenceScript {
   private var faultsBetweenBeats: [Int] {
     guard !beats.areStates, !sentences.symbols.hasServerLogs else { return [] }
     let actors = Set(beats.all.map(\.server))
+    let interludes = FaultInterludes(self)
     let all = zip(beats.all, beats.all.dropFirst()).flatMap { earlier, later in
-      let places = lifecycle(after: earlier.place, before: later.place)
+      let places = interludes.lifecycle(after: earlier.place, before: later.place)
       return Dictionary(grouping: places) { ordered.events[$0].event.server }.flatMap { server, own in
         let isDown = [earlier, later].contains { $0.values[server]?.role == .down }
-        return actors.contains(server) || isDown ? own.suffix(2) : []
+        let matters = actors.contains(server) || isDown
+        return matters ? own.suffix(2) : []
       }
     }
     return all.count <= Self.faultMaximum ? all.sorted() : []
   }
 
+  /// The exchanges behind the beats.
+  var messages: BeatMessages { BeatMessages(beats, in: ordered, sentences.symbols) }
+
   /// Adds the messages around each election, or around each beat if there is none, where lines may lack the fields that link them.
   mutating func addPrintedMessages(within rowMaximum: Int) {
     drawsBroadcasts = true
-    let wins = beats.all.filter { ledTerm(at: $0) != nil }
+    let wins = beats.all.filter { messages.ledTerm(at: $0) != nil }
     let rounds = (wins.isEmpty ? beats.all : wins).map { ordered.firstRound(around: $0.place) }
     let wanted = rounds.flatMap { $0.enumerated() }.sorted { $0.offset < $1.offset }.map(\.element)
     for place in wanted where !exchanged.contains(place) {
@@ -163,18 +174,23 @@ package struct SequenceScript {
     if !isTold, let election = ordered.election(leader, before: place) { elections.insert(election) }
   }
 
+  /// The rows that a diagram of the script has: its arrows, its notes and its changes of partition.
   var rowCount: Int {
-    let arrows = exchanged.count { place in
-      let event = ordered.events[place].event
-      let impliesRequest = event.kind.countedAs == .votes && ordered.exchange(of: place).first == place
-      let hasDrawnSending = ordered.pairing.departures[place].map { ordered.message(at: $0) != nil } == true
-      return impliesRequest || event.kind.message != nil && !hasDrawnSending
-    }
+    let arrows = exchanged.count(where: addsArrow)
     var cues = cues
     let partitions = addPartitions(to: &cues)
     let named = NamedArrows(ordered.events, drawn: Array(cues.keys)).count
     let implied = inferred.values.joined().count
     return arrows + named + implied + partitions + cues.values.count { !$0.isSilent }
+  }
+
+  /// A message is counted at its first drawn end, and a vote without a request implies one.
+  private func addsArrow(at place: Int) -> Bool {
+    let event = ordered.events[place].event
+    let impliesRequest = event.kind.countedAs == .votes && ordered.exchange(of: place).first == place
+    if impliesRequest { return true }
+    let hasDrawnSending = ordered.pairing.departures[place].flatMap(ordered.message) != nil
+    return event.kind.message != nil && !hasDrawnSending
   }
 
   /// - Returns: how often the drawn partition changes.
@@ -189,86 +205,6 @@ package struct SequenceScript {
 
   /// The events that are drawn, or that a loop stands for.
   var shownEvents: [SelectedEvent] { (cues.keys + (repetitions?.folded ?? [])).map { ordered.events[$0] } }
-
-  /// The term that the beat's server begins to lead.
-  func ledTerm(at beat: Beat) -> Term? {
-    let selected = ordered.events[beat.place]
-    return beat.statement?.ledTerm ?? (selected.isElected ? selected.after.term.value : nil)
-  }
-
-  /// The index that the beat's server commits as leader.
-  func commitIndex(at beat: Beat) -> LogIndex? {
-    let change = ordered.changes[beat.place]
-    let advanced = change.after.commit == change.before.commit ? nil : change.after.commit
-    let index = beat.statement == nil ? advanced : beat.statement?.commitIndex
-    return change.after.leads && index != .zero ? index : nil
-  }
-
-  /// The exchanges of the beat's own lines; a leader's decision needs none, even if a message is its only sign.
-  func ownMessages(of beat: Beat) -> [[Int]] {
-    let selected = ordered.events[beat.place]
-    let change = ordered.changes[beat.place]
-    let cited = beat.places.map(ordered.conversation)
-    let isMessage = ordered.message(at: beat.place) != nil
-    let isArrow = beat.statement?.isAboutMessage ?? (isMessage && !selected.becomes(.leader))
-    if isArrow || isMessage && beat.part == .wrongStep {
-      return [ordered.conversation(at: beat.place)] + cited
-    }
-    if selected.event.kind.countedAs == .lifecycle {
-      return beat.statement == nil ? [ordered.exchange(of: beat.place)] : []
-    }
-    if case .configurationIs? = beat.statement, beat.part == .origin { return cited }
-    let isPartOfExchange = !isMessage && ordered.exchange(of: beat.place).count > 1
-    let isModelsMessage = selected.step != nil && change.before == change.after
-    let isOwnDecision = change.after.leads || selected.becomes(.candidate)
-    let isReaction = !isOwnDecision && (beat.statement != nil || selected.step != nil)
-    return isReaction || isPartOfExchange || isModelsMessage
-      ? [ordered.handledMessage(at: beat.place)] + cited : cited
-  }
-
-  /// The exchanges that brought the compared entries to their servers.
-  private var deliveries: [[Int]] {
-    let end = beats.all.first { $0.part == .wrongStep }?.place ?? 0
-    return beats.argument.sides.compactMap { side in
-      guard let value = side.value, case .entry = value,
-        let change = ordered.changes[..<end].last(where: { $0.server == side.server && $0.brings(value) }),
-        change.after.role == .role(.follower)
-      else { return nil }
-      let places = ordered.handledMessage(at: change.place)
-      return places.contains { ordered.message(at: $0)?.body.isReplication == true } ? places : nil
-    }
-  }
-
-  /// The replies that a server had when it wrongly took office or answered a read, whether they support it or not.
-  var replies: [[Int]] {
-    guard let wrong = beats.all.first(where: { $0.part == .wrongStep }) else { return [] }
-    let own = (0..<wrong.place).filter { ordered.events[$0].event.server == wrong.server }
-    let beginning: Int?
-    if case .clientAnswered? = wrong.statement {
-      beginning =
-        beats.all.last { $0.place < wrong.place && ordered.events[$0.place].event.kind.operation != nil }?
-        .place
-    } else {
-      guard let term = ledTerm(at: wrong) else { return [] }
-      beginning = own.last {
-        ordered.events[$0].becomes(.candidate) && ordered.events[$0].after.term.value == term
-      }
-    }
-    guard let beginning else { return [] }
-    let arrivals = own.filter {
-      $0 > beginning && ordered.events[$0].event.arrivingMessage?.body.isResponse == true
-    }
-    return arrivals.suffix(beats.servers.count).map(ordered.conversation)
-  }
-
-  private func backing(of beat: Beat) -> [Int] {
-    if let term = ledTerm(at: beat) {
-      return ordered.votes(electing: beat.place, in: term, sentences.symbols)
-    }
-    return commitIndex(at: beat).map {
-      ordered.acknowledgements(of: $0, committedAt: beat.place, sentences.symbols)
-    } ?? []
-  }
 
   /// The events to draw, with their cues, in the order of reading.
   var events: [SelectedEvent] {
@@ -294,16 +230,20 @@ package struct SequenceScript {
       guard case .messageReceived = event.kind, let end = handler.last(where: { cues[$0] != nil }) else {
         continue
       }
-      let isInterrupted = (arrival..<max(arrival, end)).contains { place in
-        guard cues[place] != nil else { return false }
-        let other = ordered.events[place]
-        guard place > arrival, other.event.position != event.position,
-          other.event.server == event.server, !handler.contains(place)
-        else { return false }
-        return other.event.kind.grantsVote && other.event.arrivingMessage == nil || other.becomes(.leader)
-          || other.becomes(.candidate)
+      let isInterrupted = stride(from: arrival + 1, to: end, by: 1).contains { place in
+        guard cues[place] != nil, !handler.contains(place) else { return false }
+        return ordered.events[place].interruptsHandler(of: event)
       }
       if isInterrupted { cues[arrival]?.handlerEnd = ordered.events[end].ordinal }
     }
+  }
+}
+
+extension SelectedEvent {
+  /// Whether the receiver of a request votes, campaigns or takes office at another line.
+  fileprivate func interruptsHandler(of arrival: TraceEvent) -> Bool {
+    guard event.server == arrival.server, event.position != arrival.position else { return false }
+    let votes = event.kind.grantsVote && event.arrivingMessage == nil
+    return votes || becomes(.leader) || becomes(.candidate)
   }
 }
