@@ -1,17 +1,14 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Turns chosen events into arrows and notes.
+/// Turns chosen events into arrows and notes; a "place" is an index into the events.
+///
+/// A message is one arrow, which is usually drawn at its arrival. A reply must never come before its request, and `OpenRequests` keeps
+/// the books for that. `elements`, `times` and `stagings` run in parallel, so only `add` appends to them. `SequenceDiagramTests` and
+/// `DrawnOrderTests` test the result.
 struct SequenceDiagramBuilder {
   private typealias Arrow = SequenceDiagram.Arrow
   private typealias Note = SequenceDiagram.Note
-
-  /// The requests of one type from one participant to another.
-  private struct Channel: Hashable {
-    var caller: ServerID
-    var callee: Observed<ServerID>
-    var reply: MessageType
-  }
 
   private static let noteLineMaximum = 4
 
@@ -29,7 +26,7 @@ struct SequenceDiagramBuilder {
   private let order: [Int]
   private let words: SequenceWords
   private let conditionNotes: [Int?: [(change: ConditionPlacement.Change, text: String)]]
-  /// The places (indices into `events`) of the vote decisions whose response is drawn as an arrow.
+  /// The places of the vote decisions whose response is drawn as an arrow.
   private var answered: Set<Int> = []
   /// For each event of such an exchange, the place of the decision.
   private var decisions: [Int: Int] = [:]
@@ -39,12 +36,10 @@ struct SequenceDiagramBuilder {
   private var lastNote: [String]
   /// Each event's position in the display order; -1 until the event is drawn.
   private var stepOfPlace: [Int]
-  /// The number of drawn requests without a drawn reply.
-  private var unanswered: [Channel: Int] = [:]
-  /// The places of the sent requests that wait to be drawn at their arrival.
-  private var inFlight: [Channel: [Int]] = [:]
+  private var requests = OpenRequests()
   /// The places of the requests that were drawn before their arrival, so that they precede their replies.
   private var drawnEarly: Set<Int> = []
+  /// The latest sending among the drawn messages, by the lanes of sender and receiver.
   private var latestSendings: [[Int]: Int] = [:]
   /// The current position in the display order, and what encloses its elements.
   private var step = 0
@@ -83,25 +78,30 @@ struct SequenceDiagramBuilder {
     let named = NamedArrows(events, drawn: order)
     for (step, place) in order.enumerated() {
       self.step = step
-      if loop != events[place].cue?.loop { loop = nil }
-      drawConditions(before: events[place].ordinal)
-      let selected = events[place]
-      drawPartition(selected.cue?.cut ?? LinkCut())
-      loop = selected.cue?.loop
-      for arrow in named.arriving(at: place) { drawNamed(arrow) }
-      for request in selected.cue?.inferred ?? [] { drawInferred(request, at: place) }
-      draw(place)
-      for arrow in named.open(from: place) { drawNamed(arrow) }
-      drawHandlers(at: selected)
-      stepOfPlace[place] = step
-      if selected.isTurn, let lane = participants.lane(of: selected.event) { lastTurn[lane] = step }
-      for violation in endings[place] ?? [] { add(.violation(violation), at: nil) }
+      drawStep(at: place, named)
+      for violation in endings[place, default: []] { add(.violation(violation), at: nil) }
     }
     loop = nil
     cut = LinkCut()
     drawConditions(before: nil)
     drawAcross(selection.correctRun?.closing?.caption)
     return elements
+  }
+
+  private mutating func drawStep(at place: Int, _ named: NamedArrows) {
+    let selected = events[place]
+    // The notes between two events are inside a loop only if both events are.
+    if loop != selected.cue?.loop { loop = nil }
+    drawConditions(before: selected.ordinal)
+    drawPartition(selected.cue?.cut ?? LinkCut())
+    loop = selected.cue?.loop
+    for arrow in named.arriving(at: place) { drawNamed(arrow) }
+    for request in selected.cue?.inferred ?? [] { drawInferred(request, at: place) }
+    draw(place)
+    for arrow in named.open(from: place) { drawNamed(arrow) }
+    drawHandlers(at: selected)
+    stepOfPlace[place] = step
+    if selected.isTurn, let lane = participants.lane(of: selected.event) { lastTurn[lane] = step }
   }
 
   private mutating func add(_ element: SequenceDiagram.Element, at time: WallTime?) {
@@ -154,18 +154,6 @@ struct SequenceDiagramBuilder {
     }
   }
 
-  /// Whether a story's message keeps the order of both lanes better if it is drawn where it is sent.
-  private func isBestDrawnAtOnce(_ sent: Int, _ arrival: Int) -> Bool {
-    guard events[sent].cue != nil, events[arrival].event.kind.name == .messageReceived else { return false }
-    let between = order[(step + 1)...].lazy.prefix { $0 != arrival }.map { [events] in events[$0] }
-    let isReply = events[sent].event.departingMessage?.body.isResponse == true
-    return !between.contains { other in
-      let isInSameTerm = other.term.agrees(with: events[sent].term)
-      let isOtherRequest = isReply && other.cue?.isSilent == true && isInSameTerm && !other.isTurn
-      return other.event.server == events[arrival].event.server && !isOtherRequest
-    }
-  }
-
   private mutating func drawConditions(before ordinal: Int?) {
     for (change, text) in conditionNotes[ordinal] ?? [] {
       guard let lane = participants.lane(of: change.server) else { continue }
@@ -192,40 +180,67 @@ struct SequenceDiagramBuilder {
 
   private mutating func draw(_ place: Int) {
     let event = events[place].event
-    let cue = events[place].cue
-    // An arrow has no room for the report's sentence.
-    let hasNote = event.kind.message != nil && cue.map { !$0.isSilent } ?? (events[place].mark != nil)
-    let isNoteFirst = cue != nil && event.departingMessage != nil
+    let hasNote = hasNoteBesideArrow(place)
+    let isNoteFirst = events[place].cue != nil && event.departingMessage != nil
     if hasNote, isNoteFirst { drawNote(at: place) }
     switch event.kind {
-    case .messageSent(let message), .messageDuplicated(let message):
-      if pairing.arrivals[place] == nil {
-        let fate: Arrow.Fate = selection.hasPrintedMessages ? .arrived : .unseen
-        for copy in selection.copies(of: message) { drawArrow(copy, at: place, fate) }
-      } else if let arrival = pairing.arrivals[place], message.destination.isKnown,
-        isBestDrawnAtOnce(place, arrival)
-      {
-        drawArrow(message, at: arrival, .arrived)
-        drawnEarly.insert(place)
-      } else if let channel = Self.channel(of: message) {
-        inFlight[channel, default: []].append(place)
-      }
+    case .messageSent(let message), .messageDuplicated(let message): drawSending(of: message, at: place)
     case .messageReceived(let message): drawArrow(event.arrivingMessage ?? message, at: place, .arrived)
     case .messageDropped(let message): drawArrow(message, at: place, .lost)
-    case .voteDecided(let vote):
-      let request = vote.request(to: event.server)
-      let isReceived = Self.channel(of: request).map { unanswered[$0, default: 0] > 0 } ?? false
-      if let sent = pairing.departures[place] {
-        drawArrow(request, at: place, .arrived, witnesses: [sent])
-      } else if vote.candidate != event.server, !isReceived {
-        drawArrow(request, at: place, .arrived, witnesses: [])
-      }
-      if cue != nil || !answered.contains(place) || witness([place]) != nil { drawNote(at: place) }
-      // No reply will be drawn, so the next decision is about another request.
-      if !answered.contains(place), let channel = Self.channel(of: request) { unanswered[channel] = 0 }
+    case .voteDecided(let vote): drawDecision(on: vote.request(to: event.server), at: place)
     default: drawNote(at: place)
     }
     if hasNote, !isNoteFirst { drawNote(at: place) }
+  }
+
+  /// An arrow has no room for the report's sentence.
+  private func hasNoteBesideArrow(_ place: Int) -> Bool {
+    let selected = events[place]
+    guard selected.event.kind.message != nil else { return false }
+    return selected.cue.map { !$0.isSilent } ?? (selected.mark != nil)
+  }
+
+  // MARK: - Arrows
+
+  private mutating func drawSending(of message: Message, at place: Int) {
+    guard let arrival = pairing.arrivals[place] else {
+      let fate: Arrow.Fate = selection.hasPrintedMessages ? .arrived : .unseen
+      for copy in selection.copies(of: message) { drawArrow(copy, at: place, fate) }
+      return
+    }
+    if message.destination.isKnown, isBestDrawnAtOnce(place, arrival) {
+      drawArrow(message, at: arrival, .arrived)
+      drawnEarly.insert(place)
+    } else {
+      requests.postpone(message, sentAt: place)
+    }
+  }
+
+  /// Whether a story's message keeps the order of both lanes better if it is drawn where it is sent.
+  private func isBestDrawnAtOnce(_ sent: Int, _ arrival: Int) -> Bool {
+    guard events[sent].cue != nil, events[arrival].event.kind.name == .messageReceived else { return false }
+    let between = order[(step + 1)...].lazy.prefix { $0 != arrival }.map { [events] in events[$0] }
+    let isReply = events[sent].event.departingMessage?.body.isResponse == true
+    return !between.contains { other in
+      let isInSameTerm = other.term.agrees(with: events[sent].term)
+      let isOtherRequest = isReply && other.cue?.isSilent == true && isInSameTerm && !other.isTurn
+      return other.event.server == events[arrival].event.server && !isOtherRequest
+    }
+  }
+
+  /// Draws a vote, with the request that it implies unless an arrow already shows that.
+  private mutating func drawDecision(on request: Message, at place: Int) {
+    let isOwnVote = request.source == events[place].event.server
+    if let sent = pairing.departures[place] {
+      drawArrow(request, at: place, .arrived, witnesses: [sent])
+    } else if !isOwnVote, !requests.awaitsReply(request) {
+      drawArrow(request, at: place, .arrived, witnesses: [])
+    }
+    let hasReply = answered.contains(place)
+    let isCited = events[place].cue != nil || witness([place]) != nil
+    if isCited || !hasReply { drawNote(at: place) }
+    // No reply will be drawn, so the next decision is about another request.
+    if !hasReply { requests.expectNoReply(to: request) }
   }
 
   private mutating func drawArrow(
@@ -245,24 +260,30 @@ struct SequenceDiagramBuilder {
     }
     if let sent, drawnEarly.contains(sent) { return }
     if message.body.isResponse { drawRequest(answeredBy: message) }
-    if let channel = Self.channel(of: message) {
-      if fate != .lost { unanswered[channel, default: 0] += 1 }
-      inFlight[channel]?.removeAll { $0 == sent }
-    }
-    let isOvertaken = sent.map { noteSending($0, on: [source, destination]) } ?? false
-    let isDelayed =
-      isOvertaken || sent.map { stepOfPlace[$0] >= 0 && lastTurn[source] > stepOfPlace[$0] } == true
-    let isRepeat = events[sent ?? place].event.kind.name == .messageDuplicated
-    let content = sent.flatMap { events[$0].event.kind.message } ?? message
-    add(
-      .arrow(
-        Arrow(
-          source: source, destination: destination,
-          label: (isRepeat ? "duplicate: " : "") + words.label(content),
-          fate: fate, isResponse: message.body.isResponse, isDelayed: isDelayed && source != destination,
-          witness: mark)), at: events[place].event.time.value)
+    requests.noteArrow(of: message, sentAt: sent, isLost: fate == .lost)
+
+    let isOvertaken = sent.map { noteSending($0, on: [source, destination]) } == true
+    let isDelayed = isOvertaken || hasTurned(source, since: sent)
+    let arrow = Arrow(
+      source: source, destination: destination, label: label(of: message, at: place), fate: fate,
+      isResponse: message.body.isResponse, isDelayed: isDelayed && source != destination, witness: mark)
+    add(.arrow(arrow), at: events[place].event.time.value)
     let decision = message.body.isResponse ? sent.flatMap { decisions[$0] } : nil
     stage([decision, sent, place].compactMap(\.self).uniqued)
+  }
+
+  /// Whether a lane has started, stopped or changed its role since a drawn sending.
+  private func hasTurned(_ lane: Int, since sent: Int?) -> Bool {
+    guard let sent, stepOfPlace[sent] >= 0 else { return false }
+    return lastTurn[lane] > stepOfPlace[sent]
+  }
+
+  /// The message as it was sent, if the trace shows that.
+  private func label(of message: Message, at place: Int) -> String {
+    let sending = pairing.departures[place].map { events[$0].event.kind }
+    let isDuplicate = (sending ?? events[place].event.kind).name == .messageDuplicated
+    let label = words.label(sending?.message ?? message)
+    return isDuplicate ? "duplicate: " + label : label
   }
 
   private mutating func drawNamed(_ named: NamedArrows.Placed) {
@@ -286,22 +307,16 @@ struct SequenceDiagramBuilder {
 
   /// Draws a request now if its reply would otherwise come first.
   private mutating func drawRequest(answeredBy reply: Message) {
-    guard let caller = reply.destination.value else { return }
-    let channel = Channel(caller: caller, callee: .known(reply.source), reply: reply.body.type)
-    if unanswered[channel, default: 0] == 0, let sent = inFlight[channel]?.first,
-      let arrival = pairing.arrivals[sent], let request = events[sent].event.kind.message,
-      request.term.agrees(with: reply.term), events[arrival].event.server == reply.source
-    {
-      if events[arrival].event.kind.name != .messageDropped {
-        drawArrow(request, at: arrival, .arrived)
-        drawnEarly.insert(sent)
-      }
-    }
-    unanswered[channel] = max(unanswered[channel, default: 0] - 1, 0)
+    if let sent = requests.postponedRequest(answeredBy: reply) { drawEarly(sent, before: reply) }
+    requests.noteReply(reply)
   }
 
-  private static func channel(of request: Message) -> Channel? {
-    request.body.replyType.map { Channel(caller: request.source, callee: request.destination, reply: $0) }
+  private mutating func drawEarly(_ sent: Int, before reply: Message) {
+    guard let request = events[sent].event.kind.message, request.term.agrees(with: reply.term) else { return }
+    guard let arrival = pairing.arrivals[sent], events[arrival].event.server == reply.source else { return }
+    guard events[arrival].event.kind.name != .messageDropped else { return }
+    drawArrow(request, at: arrival, .arrived)
+    drawnEarly.insert(sent)
   }
 
   /// The places of both ends of a message, except vote decisions and marked events, which get notes.
@@ -310,37 +325,41 @@ struct SequenceDiagramBuilder {
     return [sent, place].compactMap { $0 }.filter { events[$0].mark == nil }
   }
 
-  /// Consecutive notes of one server share a box, unless one is marked, follows a wait, or starts or ends the server.
+  // MARK: - Notes
+
   private mutating func drawNote(at place: Int) {
-    let selected = events[place]
-    guard let lane = participants.lane(of: selected.event) else { return }
-    if let cue = selected.cue, !cue.isPlain {
-      guard !cue.isSilent else { return }
-      let location = cue.part == .wrongStep && !selection.isStory ? selected.mark?.location : nil
-      add(
-        .note(Note(participant: lane, lines: words.lines(selected) + location.asList, witness: nil)),
-        at: selected.event.time.value)
-      return stage([place])
+    guard let lane = participants.lane(of: events[place].event) else { return }
+    if let cue = events[place].cue, !cue.isPlain {
+      drawStoryNote(cue, at: place, in: lane)
+    } else {
+      drawPlainNote(at: place, in: lane)
     }
+  }
+
+  private mutating func drawStoryNote(_ cue: SequenceScript.Cue, at place: Int, in lane: Int) {
+    guard !cue.isSilent else { return }
+    let selected = events[place]
+    var lines = words.lines(selected)
+    if cue.part == .wrongStep, !selection.isStory { lines += (selected.mark?.location).asList }
+    add(.note(Note(participant: lane, lines: lines, witness: nil)), at: selected.event.time.value)
+    stage([place])
+  }
+
+  /// Consecutive notes of one server share a box, unless one is marked, follows a wait, or starts or ends the server.
+  private mutating func drawPlainNote(at place: Int, in lane: Int) {
+    let selected = events[place]
     let state = selected.step.map { "State \($0.number), " } ?? ""
     let line = state + words.note(selected)
     let mark = witness([place])
     let isAlone = mark != nil || selected.event.kind.countedAs == .lifecycle
-    guard isAlone || selected.cue != nil || line != lastNote[lane] || selected.event.kind.operation != nil
-    else {
+    let mayRepeat = isAlone || selected.cue != nil || selected.event.kind.operation != nil
+    guard mayRepeat || line != lastNote[lane] else {
       skipped += 1
       return
     }
     lastNote[lane] = line
     let time = selected.event.time.value
-    var wait: String?
-    if let time, case let start?? = times.last {
-      wait = Wait.words(from: start.nanoseconds, to: time.nanoseconds)
-    }
-    if !isAlone, wait == nil, case .note(var note)? = elements.last, note.participant == lane,
-      note.witness == nil, !note.isAcross, stagings.last?.loop == loop, stagings.last?.sources == [],
-      note.lines.count < Self.noteLineMaximum
-    {
+    if !isAlone, !followsWait(time), var note = extensibleNote(in: lane) {
       note.lines.append(line)
       elements[elements.count - 1] = .note(note)
     } else {
@@ -348,16 +367,37 @@ struct SequenceDiagramBuilder {
     }
   }
 
+  private func followsWait(_ time: WallTime?) -> Bool {
+    guard let time, case let start?? = times.last else { return false }
+    return Wait.words(from: start.nanoseconds, to: time.nanoseconds) != nil
+  }
+
+  /// The latest element, if it is a plain note of this lane and this loop, and has room for another line.
+  private func extensibleNote(in lane: Int) -> Note? {
+    guard case .note(let note)? = elements.last, let staging = stagings.last else { return nil }
+    guard note.participant == lane, !note.isAcross, staging.loop == loop else { return nil }
+    guard note.witness == nil, staging.sources.isEmpty else { return nil }
+    return note.lines.count < Self.noteLineMaximum ? note : nil
+  }
+
+  // MARK: - Marks
+
   private func witness(_ places: [Int]) -> SequenceDiagram.WitnessMark? {
-    guard selection.marks == nil else {
-      guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context,
-        events[places[0]].cue?.isPlain ?? true
-      else { return nil }
-      let caller = words.labels.sentences.caller(of: mark.position)
-      return SequenceDiagram.WitnessMark(
-        numbers: selection.behavior == nil ? mark.number.asList : [], locations: [mark.location],
-        word: String(((mark.role ?? "") + caller).drop { $0 == " " }), isWrong: mark.word != "origin")
-    }
+    selection.marks == nil ? markOfProof(places) : markOfStory(places)
+  }
+
+  /// Nil if the note of a beat already says what the line is in the story.
+  private func markOfStory(_ places: [Int]) -> SequenceDiagram.WitnessMark? {
+    guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context else { return nil }
+    guard events[places[0]].cue?.isPlain != false else { return nil }
+    let word = (mark.role ?? "") + words.labels.sentences.caller(of: mark.position)
+    return SequenceDiagram.WitnessMark(
+      numbers: selection.behavior == nil ? mark.number.asList : [], locations: [mark.location],
+      word: String(word.drop { $0 == " " }), isWrong: mark.word != "origin")
+  }
+
+  /// Without a report, a line has its number in the proof.
+  private func markOfProof(_ places: [Int]) -> SequenceDiagram.WitnessMark? {
     var mark = SequenceDiagram.WitnessMark(numbers: [], locations: [])
     for position in places.map({ events[$0].event.position }) {
       guard let number = selection.context.number(of: position), !mark.numbers.contains(number) else {
