@@ -81,7 +81,7 @@ package struct SequenceScript {
     if isBrief { faults = faultsBetweenBeats }
     let drawn = places.subtracting(signs).sorted()
     for place in drawn { draw(place) }
-    var notes = notes(at: drawn, isBrief: isBrief)
+    var notes = StepCues(at: drawn, in: self, isBrief: isBrief).all
     for beat in beats.all where notes[beat.place] == nil { notes[beat.place] = Cue() }
     let found = Repetitions(notes, sparing: Set(beats.all.map(\.place)), in: ordered)
     for place in found.folded { notes[place] = nil }
