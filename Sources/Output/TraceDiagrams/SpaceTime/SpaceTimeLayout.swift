@@ -87,24 +87,7 @@ struct SpaceTimeLayout {
     date = scene.axis
     for (i, item) in scene.items.enumerated() {
       index = i
-      switch item {
-      case .note(let note): place(note)
-      case .departure(let number): depart(number)
-      case .arrival(let number): arrive(number)
-      case .band(let lane, let band, .inPause) where !pauseSlots[lane, default: []].isEmpty:
-        bands[lane].append((band, pauseSlots[lane, default: []].removeFirst()))
-      case .band(let lane, let band, let timing): begin(band, of: lane, isAtNote: timing == .atNote)
-      case .pause(let text, let isFinal): if spacing > 1 || isFinal { pause(text) }
-      case .frame(let kind, let text?):
-        let top = freeRow() - 10
-        frames.append((kind, text, top, top))
-      case .frame(let kind, nil):
-        let bottom = freeRow() - 6
-        if let open = frames.lastIndex(where: { $0.kind == kind }) { frames[open].bottom = bottom }
-      case .handler(let lane, begins: true): handlers.append((lane, cursor, cursor))
-      case .handler(let lane, begins: false):
-        if let open = handlers.lastIndex(where: { $0.lane == lane }) { handlers[open].bottom = cursor }
-      }
+      place(item)
     }
     shrinkOuterColumns()
   }
@@ -119,6 +102,27 @@ struct SpaceTimeLayout {
   private var bandMinimum: Double { 6 + 12 * spacing }
 
   private var textWidth: Double { columnWidth - Self.textInset - Self.arrowInset }
+
+  private mutating func place(_ item: SpaceTimeScene.Item) {
+    switch item {
+    case .note(let note): place(note)
+    case .departure(let number): depart(number)
+    case .arrival(let number): arrive(number)
+    case .band(let lane, let band, .inPause) where !pauseSlots[lane, default: []].isEmpty:
+      bands[lane].append((band, pauseSlots[lane, default: []].removeFirst()))
+    case .band(let lane, let band, let timing): begin(band, of: lane, isAtNote: timing == .atNote)
+    case .pause(let text, let isFinal): if spacing > 1 || isFinal { pause(text) }
+    case .frame(let kind, let text?):
+      let top = freeRow() - 10
+      frames.append((kind, text, top, top))
+    case .frame(let kind, nil):
+      let bottom = freeRow() - 6
+      if let open = frames.lastIndex(where: { $0.kind == kind }) { frames[open].bottom = bottom }
+    case .handler(let lane, begins: true): handlers.append((lane, cursor, cursor))
+    case .handler(let lane, begins: false):
+      if let open = handlers.lastIndex(where: { $0.lane == lane }) { handlers[open].bottom = cursor }
+    }
+  }
 
   private mutating func shrinkOuterColumns() {
     func needed(_ texts: [Text]) -> Double {
@@ -180,9 +184,9 @@ struct SpaceTimeLayout {
       case .arrival(let number):
         let arrow = scene.arrows[number]
         let ends = [arrow.source, arrow.destination]
-        let isFree =
-          !busy.contains(arrow.destination) && noted.isDisjoint(with: ends)
-          && (arrow.isArrivalImplied || changed.isDisjoint(with: ends))
+        let passesEvent = busy.contains(arrow.destination) || !noted.isDisjoint(with: ends)
+        let passesBand = !arrow.isArrivalImplied && !changed.isDisjoint(with: ends)
+        let isFree = !passesEvent && !passesBand
         if isFree, flights[number] != nil, arrow.columns.contains(column) {
           arrive(number)
         } else {
@@ -200,16 +204,7 @@ struct SpaceTimeLayout {
     let isAtArrival = latestArrival?.lane == note.lane && latestArrival?.y == cursor
     var y = max(cursor + (isAtArrival ? 0 : 6 * spacing), noteY + 5 + 10 * spacing)
     y = max(y, columnEnds[column] + 8, laneEnds[note.lane] + note.symbol.radius)
-    if let day = note.date, day != date {
-      moments.append((day, max(y - 15, axisEnd + 7)))
-      date = day
-      axisEnd = max(y - 8, axisEnd + 14)
-    }
-    if let moment = note.moment, moment != moments.last?.text {
-      y = max(y, axisEnd + 7)
-      moments.append((moment, y))
-      axisEnd = y + 7
-    }
+    y = labelAxis(for: note, at: y)
     add(block, log: log, beside: note.lane, in: column, top: y - 8)
     if scene.hasAtomicSteps, isAtArrival, index > 0, case .arrival = scene.items[index - 1] {
       var line = lines.removeLast()
@@ -222,6 +217,22 @@ struct SpaceTimeLayout {
     cursor = y
     noteY = y
     broadcast = []
+  }
+
+  /// Adds a new date or moment to the axis, and returns the note's y coordinate, which moves down if the axis needs room.
+  private mutating func labelAxis(for note: SpaceTimeScene.Note, at wanted: Double) -> Double {
+    var y = wanted
+    if let day = note.date, day != date {
+      moments.append((day, max(y - 15, axisEnd + 7)))
+      date = day
+      axisEnd = max(y - 8, axisEnd + 14)
+    }
+    if let moment = note.moment, moment != moments.last?.text {
+      y = max(y, axisEnd + 7)
+      moments.append((moment, y))
+      axisEnd = y + 7
+    }
+    return y
   }
 
   private static func block(of note: SpaceTimeScene.Note, width: Double) -> TextBlock {
@@ -253,25 +264,22 @@ struct SpaceTimeLayout {
     // In pixels: the distance by which the note must move down, plus penalties for arrows in flight and for
     // the next arrow. No arrow crosses an outer column, so it gets a bonus.
     func cost(_ column: Int) -> Double {
-      let isNeeded = next?.columns.contains(column) ?? false
       let isOuter = column == 0 || column == scene.lanes.count
-      return Double(min(flightsPerColumn[column], 2)) * 60 + (isNeeded ? 20 : 0)
-        + max(columnEnds[column] - cursor + 8, 0) - (isOuter && !scene.arrows.isEmpty ? 100 : 0)
+      let flightPenalty = Double(min(flightsPerColumn[column], 2)) * 60
+      let nextPenalty: Double = next?.columns.contains(column) == true ? 20 : 0
+      let descent = max(columnEnds[column] - cursor + 8, 0)
+      let bonus: Double = isOuter && !scene.arrows.isEmpty ? 100 : 0
+      return flightPenalty + nextPenalty + descent - bonus
     }
     return cost(left) < cost(right) ? left : right
   }
 
   private mutating func depart(_ number: Int) {
     let arrow = scene.arrows[number]
-    let isTogether = broadcast.allSatisfy {
-      $0.source == arrow.source
-        && (arrow.isDuplicate || $0.label == arrow.label && $0.destination != arrow.destination)
-    }
-    if !isTogether { broadcast = [] }
+    if !broadcast.allSatisfy(arrow.mayLeave(with:)) { broadcast = [] }
     var y = broadcast.isEmpty ? cursor + 6 * spacing : cursor
-    if !arrow.isDuplicate,
-      !broadcast.contains(where: { $0.firstColumn == arrow.firstColumn && !$0.isDuplicate })
-    {
+    let sharesLabel = broadcast.contains { $0.firstColumn == arrow.firstColumn && !$0.isDuplicate }
+    if !arrow.isDuplicate, !sharesLabel {
       let block = label(of: arrow)
       clear(arrow.firstColumn, for: arrow.source)
       y = max(y, cursor, columnEnds[arrow.firstColumn] + block.height + 2)
@@ -351,7 +359,10 @@ struct SpaceTimeLayout {
   }
 
   private mutating func begin(_ band: SpaceTimeScene.Band, of lane: Int, isAtNote: Bool) {
-    let isEnd = band == .silent || band == .omitted || band.condition?.state == .possiblyDown
+    let state = band.condition?.state
+    let isEnd = band == .silent || band == .omitted || state == .possiblyDown
+    let isKnown = band != .unknown && state != .unknown
+    let isFault = state?.isFault == true
     if !isAtNote {
       // A band that changes after a note must not seem to change at its time.
       cursor = max(cursor, noteY + 8, bandEnds[lane], isEnd ? laneEnds[lane] + 8 : 0)
@@ -359,12 +370,13 @@ struct SpaceTimeLayout {
     bands[lane].append((band, cursor))
     if isEnd {
       laneEnds[lane] = cursor + bandMinimum
-    } else if isAtNote, band != .unknown, band.condition?.state != .unknown {
+    } else if isAtNote, isKnown {
       bandEnds[lane] = cursor + bandMinimum
-      if band.condition?.state.isFault == true || band == .down || band == .waiting {
+      let keepsNotesOff = isFault || band == .down || band == .waiting
+      if keepsNotesOff {
         laneEnds[lane] = max(laneEnds[lane], bandEnds[lane])
       }
-    } else if band.condition?.state.isFault == true {
+    } else if isFault {
       // A fault without a note must still be seen.
       bandEnds[lane] = cursor + 10
       laneEnds[lane] = max(laneEnds[lane], bandEnds[lane])
@@ -378,4 +390,11 @@ extension SpaceTimeScene.Arrow {
   fileprivate var columns: ClosedRange<Int> { (min(source, destination) + 1)...max(source, destination) }
   fileprivate var firstColumn: Int { destination > source ? source + 1 : source }
   fileprivate var lastColumn: Int { destination > source ? destination : destination + 1 }
+
+  /// Whether it is a duplicate from the same lane, or the same message to another lane.
+  fileprivate func mayLeave(with earlier: Self) -> Bool {
+    guard source == earlier.source else { return false }
+    let isCopy = label == earlier.label && destination != earlier.destination
+    return isDuplicate || isCopy
+  }
 }

@@ -2,6 +2,9 @@ import RaftTraceChecker
 import TraceFormat
 
 /// What a storyboard shows of each server at each beat, without coordinates.
+///
+/// The argument's subject decides which values the boxes have. A value that the trace does not show gets no box, and
+/// `StoryboardTruthTests` checks that.
 struct StoryboardCells {
   /// A log entry, or a value such as a term or a vote.
   struct Box: Equatable {
@@ -62,15 +65,20 @@ struct StoryboardCells {
     if subject == .votes, all.allSatisfy({ !$0.vote.isKnown }) { subject = .terms }
     rows = beats.servers.map { server in (server, beats.all.map { cell(of: server, at: $0) }) }
     for side in beats.argument.sides + beats.argument.details { frame(side) }
-    let involved = Set(beats.all.flatMap { [$0.server] + ($0.arrow.map { [$0.from, $0.to] } ?? []) })
+    // A reader counts a quorum by the rows.
+    if beats.argument.supporters == nil { removeEmptyRows() }
+  }
+
+  private mutating func removeEmptyRows() {
+    let arrows = beats.all.compactMap(\.arrow)
+    let involved = Set(beats.all.map(\.server) + arrows.map(\.from) + arrows.map(\.to))
     // A state machine's argument is about its server alone.
     let showsBystanders = subject != .applied
     rows.removeAll { server, cells in
       let hasValues = cells.contains { $0.boxes.contains { $0 != nil } }
+      if hasValues || involved.contains(server) { return false }
       let hasWords = cells.contains { !$0.tags.isEmpty || $0.isEmpty }
-      // A reader counts a quorum by the rows.
-      guard beats.argument.supporters == nil else { return false }
-      return !involved.contains(server) && !hasValues && !(showsBystanders && hasWords)
+      return !(showsBystanders && hasWords)
     }
   }
 
@@ -87,13 +95,7 @@ struct StoryboardCells {
 
   /// The compared indices, and as many of their neighbours as fit.
   private mutating func chooseIndices(top: LogIndex, room: Double) {
-    var compared = beats.argument.indices.uniqued
-    if compared.isEmpty, top > .zero {
-      let last = beats.all.first { $0.part == .wrongStep } ?? beats.all.last
-      compared = [last?.values[last?.server ?? beats.servers[0]]?.log.lastKnownIndex ?? top].map {
-        $0 == .zero ? top : $0
-      }
-    }
+    let compared = comparedIndices(top: top)
     guard let highest = compared.max() else { return }
     let last = max(top, highest)
     let width = max(Self.width(of: highest.next), subject == .commands ? 44 : 0)
@@ -106,6 +108,14 @@ struct StoryboardCells {
       }
     }
     indices = chosen.sorted()
+  }
+
+  /// If the argument names no index, the end of the log at the wrong or last step stands in, or else that of the longest log.
+  private func comparedIndices(top: LogIndex) -> [LogIndex] {
+    guard beats.argument.indices.isEmpty, top > .zero else { return beats.argument.indices.uniqued }
+    let beat = beats.all.first { $0.part == .wrongStep } ?? beats.all.last
+    guard let beat, let end = beat.values[beat.server]?.log.lastKnownIndex, end > .zero else { return [top] }
+    return [end]
   }
 
   private func cell(of server: ServerID, at beat: Beat) -> Cell {
@@ -150,17 +160,12 @@ struct StoryboardCells {
 
   /// The words above a server's boxes; a follower needs none.
   private func tags(_ values: ServerValues, of server: ServerID, at beat: Beat) -> [String] {
-    var parts =
-      values.hasJustStarted ? ["new process"] : values.role == .role(.follower) ? [] : values.role.word.asList
-    let showsTerm =
-      subject != .terms && subject != .votes && (values.leads || values.role == .role(.candidate))
-    if showsTerm, let term = values.term { parts.append("term \(term)") }
-    if subject == .votes, values.leads || server == beat.server, let counted = values.counted,
-      counted.contains(where: { $0 != server })
-    {
-      let names = counted.map { name($0) }.sorted(by: NaturalOrder.isBefore).joined(separator: ", ")
-      parts.append(names.count > 10 ? "has \(Numerals.count(counted.count, "vote"))" : "votes of \(names)")
-    }
+    var parts = roleWord(of: values).asList
+    let hasTermBox = subject == .terms || subject == .votes
+    let standsForOffice = values.leads || values.role == .role(.candidate)
+    if standsForOffice, !hasTermBox, let term = values.term { parts.append("term \(term)") }
+    let showsVotes = values.leads || server == beat.server
+    if subject == .votes, showsVotes { parts += countedVotes(values, of: server).asList }
     if values.isCutOff, values.role != .down { parts.append("cut off") }
     if beat.part == .wrongStep, server != beat.server, beats.argument.supporters?.contains(server) == true {
       parts.append("counted by \(name(beat.server))")
@@ -168,25 +173,38 @@ struct StoryboardCells {
     return parts
   }
 
-  /// Frames a compared value where it is drawn: at the proof's last step, or else at the first beat that has it since.
+  private func roleWord(of values: ServerValues) -> String? {
+    if values.hasJustStarted { return "new process" }
+    return values.role == .role(.follower) ? nil : values.role.word
+  }
+
+  /// Nil unless the server has counted the vote of another one.
+  private func countedVotes(_ values: ServerValues, of server: ServerID) -> String? {
+    guard let counted = values.counted, counted.contains(where: { $0 != server }) else { return nil }
+    let names = counted.map { name($0) }.sorted(by: NaturalOrder.isBefore).joined(separator: ", ")
+    return names.count > 10 ? "has \(Numerals.count(counted.count, "vote"))" : "votes of \(names)"
+  }
+
+  /// Frames a compared value once, in the first of `columns(for:)` that shows it; among several servers, at the leader.
   private mutating func frame(_ side: StoryArgument.Side) {
     guard let value = side.value else { return }
-    let wrong = beats.all.firstIndex { $0.part == .wrongStep } ?? 0
-    let own = beats.all.indices.filter { beats.all[$0].server == side.server }
-    let order =
-      side.isNow || side.server == nil
-      ? Array(wrong..<beats.all.count) + (0..<wrong).reversed()
-      : own + (0..<wrong).reversed() + (wrong..<beats.all.count)
-    for column in order {
-      let values = beats.all[column].values
-      let showing = rows.indices.filter {
-        rows[$0].server == side.server ?? rows[$0].server && values[rows[$0].server]?.shows(value) == true
-      }
-      guard let row = showing.first(where: { values[rows[$0].server]?.leads == true }) ?? showing.first else {
-        continue
-      }
-      return frame(value, row: row, column: column)
+    let candidates = rows.indices.filter { side.server.mayEqual(rows[$0].server) }
+    for column in columns(for: side) {
+      let values = rows.map { beats.all[column].values[$0.server] }
+      let showing = candidates.filter { values[$0]?.shows(value) == true }
+      let leading = showing.first { values[$0]?.leads == true }
+      if let row = leading ?? showing.first { return frame(value, row: row, column: column) }
     }
+  }
+
+  /// A current value is sought from the wrong step on, and an earlier one first at the steps of its own server.
+  private func columns(for side: StoryArgument.Side) -> [Int] {
+    let wrong = beats.all.firstIndex { $0.part == .wrongStep } ?? 0
+    let fromWrongStep = Array(wrong..<beats.all.count)
+    let backward = Array((0..<wrong).reversed())
+    guard !side.isNow, let server = side.server else { return fromWrongStep + backward }
+    let own = beats.all.indices.filter { beats.all[$0].server == server }
+    return own + backward + fromWrongStep
   }
 
   private mutating func frame(_ value: ServerValues.Value, row: Int, column: Int) {

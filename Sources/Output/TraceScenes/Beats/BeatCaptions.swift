@@ -2,6 +2,8 @@ import RaftTraceChecker
 import TraceFormat
 
 /// Says in about eight words what a server does in a beat, with the values that the argument is about.
+///
+/// A statement without a short form here gets the report's sentence, so a new statement needs no change of this type.
 struct BeatCaptions {
   let argument: StoryArgument
   let sentences: Sentences
@@ -36,10 +38,9 @@ struct BeatCaptions {
       return "\(name) \(verb) \(ChapterWords.entries(loss.indices))"
         + (loss.term.map { " of term \($0)" } ?? "")
     }
-    guard let term = after.term, term >= before.term ?? term, !after.leads,
-      let vote = after.vote.value ?? nil,
-      term != before.term || after.vote != before.vote
-    else { return nil }
+    guard !after.leads, let term = after.term, !before.term.isKnownAbove(term) else { return nil }
+    let isNew = term != before.term || after.vote != before.vote
+    guard isNew, case let vote?? = after.vote.value else { return nil }
     return vote == server
       ? "\(name) campaigns in term \(term)" : "\(name) votes for \(sentences.name(vote)) in term \(term)"
   }
@@ -103,17 +104,8 @@ struct BeatCaptions {
     case .truncated(let index): "removes its entries from \(index) on"
     case .committed(let index, .known(let term)) where index == before.commit:
       "has entry \(index) of term \(term) as committed"
-    case .committed(let index, _), .commitIs(let index):
-      index < before.commit ?? .zero
-        ? "lowers its commit index to \(index)"
-        : index == .zero
-          ? "has commit index 0"
-          : "commits \(index.previous > before.commit ?? .zero ? "up to " : "")entry \(index)"
-    case .applied(let entry):
-      entry.payload.value.flatMap { argument.comparesCommands ? sentences.text(of: $0) : nil }.map {
-        "applies \(ClippedText.end($0, limit: 14)) as entry \(entry.index)"
-      }
-        ?? "applies entry \(entry.index)" + sentences.phrase(entry.term, after: "of")
+    case .committed(let index, _), .commitIs(let index): commit(of: index, from: before.commit ?? .zero)
+    case .applied(let entry): application(of: entry)
     case .sent(let message): sending(message, by: server)
     case .received(let message):
       "gets \(name(message.source))'s \(noun(message, isCurrent: message.term.value == before.term))"
@@ -123,16 +115,31 @@ struct BeatCaptions {
     }
   }
 
+  private func commit(of index: LogIndex, from earlier: LogIndex) -> String {
+    if index < earlier { return "lowers its commit index to \(index)" }
+    if index == .zero { return "has commit index 0" }
+    let commitsSeveral = index.previous > earlier
+    return commitsSeveral ? "commits up to entry \(index)" : "commits entry \(index)"
+  }
+
+  private func application(of entry: LogEntry) -> String {
+    guard argument.comparesCommands, let command = entry.payload.value.flatMap({ sentences.text(of: $0) })
+    else {
+      return "applies entry \(entry.index)" + sentences.phrase(entry.term, after: "of")
+    }
+    return "applies \(ClippedText.end(command, limit: 14)) as entry \(entry.index)"
+  }
+
   private func sending(_ message: Message, by server: ServerID) -> String? {
     let peer = message.destination.value.map(sentences.name) ?? "another server"
     let term = sentences.phrase(message.term, after: "in")
     switch message.body {
     case .requestVoteRequest(let request):
-      guard isAboutLogs, let last = request.lastLogIndex.value else { return "asks for votes" + term }
-      let end =
-        last == .zero
-        ? "an empty log" : "last entry \(last)" + sentences.phrase(request.lastLogTerm, after: "of")
-      return "asks for votes\(argument.distrustsMessage ? " with " + end : term)"
+      guard isAboutLogs, argument.distrustsMessage, let last = request.lastLogIndex.value else {
+        return "asks for votes" + term
+      }
+      if last == .zero { return "asks for votes with an empty log" }
+      return "asks for votes with last entry \(last)" + sentences.phrase(request.lastLogTerm, after: "of")
     case .requestVoteResponse(let response):
       return response.voteGranted.value.map { ($0 ? "votes for " : "refuses to vote for ") + peer + term }
     case .appendEntriesRequest(let request):
@@ -142,10 +149,12 @@ struct BeatCaptions {
       }
       return "sends \(peer) \(content(request))"
     case .appendEntriesResponse(let response):
-      let match = response.matchIndex.value.flatMap { isAboutLogs && $0 > .zero ? " up to entry \($0)" : nil }
-      return response.success.value.map {
-        "\($0 ? "accepts" : "rejects") \(peer)'s request\(($0 ? match : nil) ?? term)"
+      guard let isAccepted = response.success.value else { return nil }
+      guard isAccepted else { return "rejects \(peer)'s request" + term }
+      guard isAboutLogs, let match = response.matchIndex.value, match > .zero else {
+        return "accepts \(peer)'s request" + term
       }
+      return "accepts \(peer)'s request up to entry \(match)"
     case .installSnapshotRequest(let request):
       return "sends \(peer) a snapshot"
         + (isAboutLogs ? " up to entry \(request.snapshot.lastIncludedIndex)" : term)
@@ -173,7 +182,8 @@ struct BeatCaptions {
       }
       return request.entries.count == .known(0) ? "heartbeat" : content(request)
     case .appendEntriesResponse(let response) where isAboutLogs && response.success == .known(true):
-      return "acknowledgment" + (isCurrent ? response.matchIndex.value.map { " of entry \($0)" } ?? "" : term)
+      guard isCurrent else { return "acknowledgment" + term }
+      return response.matchIndex.value.map { "acknowledgment of entry \($0)" } ?? "acknowledgment"
     case .appendEntriesResponse(let response) where response.success == .known(false):
       return "rejection" + term
     case .installSnapshotRequest(let request):
