@@ -25,6 +25,11 @@ struct DrawnFault {
   var isOpen = false
 
   /// Whether only a restart shows that the process had ended.
+  ///
+  /// In the fixture `all-killed`, no server is left to log the death of osaka, which came at some time between these lines.
+  ///
+  ///     21:10:14.708441 W | rafthttp: lost the TCP streaming connection with peer …
+  ///     21:10:22.736432 I | etcdmain: etcd Version: 3.4.16
   var isUndated: Bool { cause == Cause.killed && !isOpen && during.length <= .nanoseconds(1) }
   var isPlanned: Bool { tone == .absent }
   var isDown: Bool { word == Self.down }

@@ -71,6 +71,12 @@ struct MachineLanes {
     }
   }
 
+  /// Hides a role for the time in which it may no longer have held.
+  ///
+  /// The leader of the fixture `leader-frozen` was frozen from 21:10:53, but nothing between these two lines of its log says so.
+  ///
+  ///     21:10:49.481270 I | etcdserver/api: enabled capabilities for version 3.4
+  ///     21:11:01.698377 W | rafthttp: closed an existing TCP streaming connection with peer …
   private mutating func addDoubts() {
     for phase in course.phases {
       for (party, reason) in phase.doubts {
