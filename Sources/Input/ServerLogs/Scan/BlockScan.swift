@@ -99,7 +99,7 @@ struct LineRun: Equatable {
   var length: Int { lineCount == 0 ? 0 : last.upperBound + 1 }
 
   mutating func addLine(endingAt newline: Int) {
-    lineCount = lineCount + 1
     last = length..<newline
+    lineCount += 1
   }
 }
