@@ -34,7 +34,7 @@ struct PhaseTimelineTests {
       ),
       (
         "Fixtures/Diagnosis/OperationsAndFaults/vault-leader-paused",
-        ["|leader, term 4|unreachable: no answer|", "so far|"],
+        ["|leader, term 4|not heard by its followers|unreachable: no answer|", "so far|"],
         "No fault is open"
       ),
       ("Fixtures/Diagnosis/OperationsAndFaults/etcd-leader-stalled", ["|2 of 3 work|7 s|"], "|stalled|"),
