@@ -219,6 +219,9 @@ extension [LogEntry] {
   /// The number of first entries that are the same in both.
   fileprivate func commonCount(with other: [LogEntry]) -> Int {
     let limit = Swift.min(count, other.count)
-    return (0..<limit).first { self[$0] != other[$0] } ?? limit
+    let own = span
+    let others = other.span
+    for i in 0..<limit where own[i] != others[i] { return i }
+    return limit
   }
 }

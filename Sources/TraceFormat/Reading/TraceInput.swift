@@ -62,6 +62,9 @@ public struct TraceInput {
     let lines: LineReader
     var reader: any TraceReader
     let kind: RunKind?
+    /// The type of `reader`, which each batch asks for; a cast would copy the reader.
+    let isNative: Bool
+    let isSectioned: Bool
     /// Nil unless the input has the behaviors of several files, which are independent runs.
     var behaviors: SeparateBehaviors?
     /// Whether a fault stopped the reading; the reader's held events are still to come.
@@ -223,7 +226,10 @@ public struct TraceInput {
     symbols.run.trustsGuess = options.trustsGuess
     symbols.run.voters = options.voters
     symbols.run.declaresEveryStep = options.declaresEveryStep
-    sources.append(Source(lines: lines, reader: reader, kind: own))
+    sources.append(
+      Source(
+        lines: lines, reader: reader, kind: own, isNative: reader is NativeTraceReader,
+        isSectioned: reader is any SectionedReader))
   }
 
   private mutating func reader(of lines: LineReader, _ format: InputFormat) -> any TraceReader {
@@ -276,7 +282,7 @@ public struct TraceInput {
     }
     // A native line does not depend on the one before it, so the header's declaration holds between the gaps.
     if files[file].errorCount > 0 {
-      dialect.isComplete = dialect.isComplete && sources[file].reader is NativeTraceReader
+      dialect.isComplete = dialect.isComplete && sources[file].isNative
     }
     if sources[file].lines.unwrapping.hasSeveralSources { dialect.isOrdered = false }
     return options.overriding(dialect)
@@ -350,9 +356,8 @@ public struct TraceInput {
 
   /// Whether a batch's payloads are whatever a program prints; other formats define theirs.
   private func hasPrintedCommands(_ batch: Batch) -> Bool {
-    let reader = sources[batch.file].reader
-    guard !(reader is NativeTraceReader) else { return false }
-    return batch.dialect.isFromPrints || reader is MaelstromReader
+    guard !sources[batch.file].isNative else { return false }
+    return batch.dialect.isFromPrints || sources[batch.file].reader is MaelstromReader
       || files[batch.file].format.mapping?.isFromKnownSystem == false
   }
 
@@ -399,7 +404,7 @@ public struct TraceInput {
     }
     let file = sources[next].head ?? next
     var batch = Batch(file: file, source: file)
-    if let reader = sources[next].reader as? any SectionedReader {
+    if sources[next].isSectioned, let reader = sources[next].reader as? any SectionedReader {
       let section = reader.section
       batch.namesProcesses = reader.namesProcesses
       batch.source = number(ofSection: section.source, in: file)

@@ -82,8 +82,7 @@ package struct Replay {
       event, dialect: dialect, kinds: latestKinds, lineCount: shared.lineCount,
       namesProcesses: shared.namesProcesses)
     state.current.place(
-      slot: slot, input: servers.lasting[slot].recording.key?.input ?? 0,
-      after: servers.processes[slot].previousStep.position, prior: carried.implied)
+      slot: slot, input: input, after: servers.processes[slot].previousStep.position, prior: carried.implied)
     carried.implied.isExact = dialect.isComplete
 
     let group = Int(event.group.rawValue)
@@ -140,7 +139,7 @@ package struct Replay {
     }
     latestInput = input
     servers.extend(through: slot)
-    guard servers.lasting[slot].recording.key == nil else { return }
+    guard !servers.hasLines(in: slot) else { return }
     let group = Int(event.group.rawValue)
     while groups.count <= group { groups.append(ReplayedGroup()) }
     servers.lasting[slot].recording.key = HistoryKey(event, input: input)

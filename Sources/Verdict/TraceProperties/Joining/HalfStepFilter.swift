@@ -17,11 +17,11 @@ package struct HalfStepFilter {
   private mutating func withoutOutdatedRoles(_ original: [TraceEvent], in batch: some EventSource)
     -> [TraceEvent]
   {
-    var events = original
+    var outdated: [Int] = []
     let lent = original.span
-    for i in lent.indices {
-      if hasOutdatedRole(lent[i], in: batch) { events[i].observation.role = .unknown }
-    }
+    for i in lent.indices where hasOutdatedRole(lent[i], in: batch) { outdated.append(i) }
+    var events = original
+    for i in outdated { events[i].observation.role = .unknown }
     return events
   }
 

@@ -42,8 +42,9 @@ final class Storing: EventReader {
     guard isStored || write != nil else { return }
     var commit = event.isStart ? nil : carried.after.highestCommit
     if let shown = event.shownCommit, shown > commit?.value ?? .zero { commit = Cited(shown, by: event) }
-    guard let commit, commit.value > promises.committed?.value ?? .zero else { return }
-    if isStored || write?.lastLogIndex.value ?? .zero >= commit.value { promises.committed = commit }
+    guard let commit else { return }
+    let isWritten = write?.lastLogIndex.value ?? .zero >= commit.value
+    if isStored || isWritten { promises.raiseCommitted(to: commit) }
   }
 
   /// Takes in a vote or an acknowledgement that arrives, and that its sender has therefore stored.

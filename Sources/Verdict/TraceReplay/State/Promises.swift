@@ -79,6 +79,10 @@ struct Promises {
     return votes[votes.count - 1].term == term ? votes.count - 1 : votes.partitioningIndex { $0.term >= term }
   }
 
+  mutating func raiseCommitted(to commit: Cited<LogIndex>) {
+    if commit.value > committed?.value ?? .zero { committed = commit }
+  }
+
   mutating func forgetEntries() {
     held = nil
     acknowledged = nil

@@ -5,6 +5,12 @@ struct ReplayedServers {
 
   var slots: Range<Int> { lasting.indices }
 
+  /// This runs for each event, and the span spares it a copy of the server.
+  func hasLines(in slot: Int) -> Bool {
+    let all = lasting.span
+    return all[slot].recording.key != nil
+  }
+
   mutating func extend(through slot: Int) {
     while lasting.count <= slot {
       lasting.append(.blank)
