@@ -54,7 +54,7 @@ struct SurvivorEvidence {
       let holders = (classes.holders[election] ?? []).filter { $0 != other }
       let isBefore = holders.contains { classes.areUnited($0, before) }
       if isBefore {
-        if election.term != nil || lastBefore == nil { lastBefore = max(lastBefore ?? 0, sighting.order) }
+        lastBefore = max(lastBefore ?? 0, sighting.order)
       } else if election.voter == nil, holders.contains(where: { showsAfterReset(election, in: $0) }) {
         after.append(sighting)
       }
