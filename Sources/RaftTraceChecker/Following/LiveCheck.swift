@@ -17,7 +17,8 @@ package struct LiveCheck {
   private var hasNewEvents = false
   private let symbols: TraceSymbols
 
-  /// - Parameter settlingTime: how long a warning must last before it is reported.
+  /// - Parameter settlingTime: how long a warning must last before it is reported. It only delays a change of the
+  ///   cluster's state, which `StateAnnouncer` reports if the phase lasted `Thresholds.reaction` in the logs.
   /// - Throws: why a path cannot be opened.
   package init(paths: [String], options: CheckOptions, settlingTime: Duration = .seconds(2))
     throws(ReadingError)

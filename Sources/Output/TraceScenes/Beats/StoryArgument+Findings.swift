@@ -220,6 +220,7 @@ extension Comparisons {
     return entries(applied[0], applied[1], areApplied: !inLogs)
   }
 
+  /// Nil for a `Clash` that compares no two values, such as `.appliedBeyondCommit`.
   fileprivate static func of(_ clash: Clash, _ lines: [Witness], _ sentences: Sentences) -> StoryArgument? {
     func by(_ server: ServerID) -> Comparisons {
       Comparisons(server: sentences.symbols.canonical(server), sentences: sentences)

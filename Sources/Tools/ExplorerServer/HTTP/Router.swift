@@ -11,6 +11,7 @@
 struct Router: Sendable {
   let port: UInt16
   let opening: Opening
+  /// A cancelled search counts toward the limit until its thread notices.
   let searches = SearchRegistry()
 
   func respond(to request: HTTPRequest) -> HTTPResponse {

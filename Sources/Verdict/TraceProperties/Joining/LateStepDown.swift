@@ -79,6 +79,8 @@ struct LateStepDown: HalfStep {
 
 extension TraceEvent {
   /// Whether a follower's handler of a request could write this line.
+  ///
+  /// Only such a line begins or continues the step; any other step of the server ends it.
   fileprivate var mayHandleRequest: Bool {
     switch kind {
     case .voteDecided(let vote): !vote.isPreVote && vote.candidate != server

@@ -58,6 +58,8 @@ package struct WrittenReading: Sendable {
 
 extension CheckReport {
   /// Whether the only violations are second votes, of which one assumes that a printed vote was sent.
+  ///
+  /// `CheckReport.assumption` asks this first, and then states no other assumption.
   package var restsOnPrintedVote: Bool {
     violations.allSatisfy { $0.kind == .oneVotePerTerm }
       && violations.contains { $0.witnesses.first?.position == voteAssumedSent }

@@ -44,6 +44,7 @@ struct UnwrittenCommits {
   /// Those that lack a quorum only if their servers log every write.
   var presumed: [Commit] = []
 
+  /// An `excuse` changes no verdict: `check --follow` announces its finding as a suspicion that later lines may withdraw.
   func contradictions(_ replay: Replay) -> [PropertyFinding] {
     func evidence(against replica: Replica) -> Witness? {
       replica.proof

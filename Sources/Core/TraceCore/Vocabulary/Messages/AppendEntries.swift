@@ -7,6 +7,7 @@ public struct AppendEntriesRequest: Hashable, Sendable {
   /// Both are 0 if no entry precedes them, as in a heartbeat that does not check the log.
   public var prevLogIndex: Observed<LogIndex>
   public var prevLogTerm: Observed<Term>
+  /// A heartbeat has the count `.known(0)`; the default count is unknown, and a batch may list fewer entries than it counts.
   public var entries: EntryBatch
   public var leaderCommit: Observed<LogIndex>
 
