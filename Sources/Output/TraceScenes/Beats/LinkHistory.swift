@@ -57,6 +57,6 @@ extension TestNetwork {
   /// The running servers that are cut off.
   func cutOff(of servers: [ServerID], voters: [ServerID], down: Set<ServerID>) -> Set<ServerID> {
     guard !cutLinks.isEmpty else { return [] }
-    return Set(servers.filter { !down.contains($0) && cutsOff($0, among: voters) })
+    return Set(servers.filter { !down.contains($0) && cutsOff($0, among: voters, isDown: down.contains) })
   }
 }

@@ -24,7 +24,7 @@ extension ChapterWriter {
     guard !network.cutLinks.isEmpty else { return false }
     let configuration = (members ?? self[server].members.current).flatMap { record.configurations[$0] }
     let voters = configuration?.voters.map(symbols.canonical) ?? servers
-    return network.cutsOff(server, among: voters)
+    return network.cutsOff(server, among: voters) { servers.contains($0) && self[$0].isDown }
   }
 
   /// Says that a running server is cut off, or that any is connected again, if that is news.
