@@ -66,7 +66,7 @@ struct FieldSurvey {
     }
   }
 
-  /// A log that counts its sentinel has one element before any entry exists:
+  /// A log that counts its sentinel has one element before any entry exists.
   ///
   ///     node=n1 term=1 role=candidate votedFor=n1 logLength=1
   private static func countsSentinel(_ records: [StateRecord], _ lengths: [Length]) -> Bool {
