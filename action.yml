@@ -1,8 +1,7 @@
 # Checks traces or logs on a Linux runner with Python 3.9 or later. The step fails unless the check exits with status 0.
 # It has not yet run on GitHub. The upload runs on Node 24, so a self-hosted runner needs version 2.327.1 or later.
-# Replace OWNER and COMMIT with the owner and the version of your copy of this repository:
+# Put it after the step that runs your tests. OWNER and COMMIT are the owner and the version of your copy of this repository:
 #
-#   - run: go test ./...
 #   - uses: OWNER/raft-trace@COMMIT
 #     if: ${{ !cancelled() }}
 #     with:
