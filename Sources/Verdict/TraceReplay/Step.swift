@@ -138,13 +138,13 @@ final class Step: EventReader {
 
   private func judge() {
     membershipInUse.followLogChange()
-    if event.kind.name != .configurationProposed { membershipChanges.followMembership() }
+    if event.name != .configurationProposed { membershipChanges.followMembership() }
     recoveredState.checkRecovery()
     if showsEarlierState { givenVotes.checkVoteIsRemembered() }
     if event.isStart { restarts.restart() }
     implied.logged.formUnion(event.alwaysLogs)
     if !ownSnapshots.received.isEmpty { snapshots.resumeSnapshot() }
-    if event.kind == .stop || event.kind == .crash { adoptions.withdrawAdoption() }
+    if event.name == .stop || event.name == .crash { adoptions.withdrawAdoption() }
 
     let isOutdated = adoptions.showsOutdatedState
     if isOutdated || event.isStart {
@@ -169,7 +169,7 @@ final class Step: EventReader {
   }
 
   private func settleThenCarryOut() {
-    let isEnd = event.kind == .stop || event.kind == .crash
+    let isEnd = event.name == .stop || event.name == .crash
     if event.isReceipt || !adoptions.precedesAdoption, !isEnd || !state.isEmpty {
       settleTermAndRole()
       settleRest()
@@ -181,9 +181,9 @@ final class Step: EventReader {
 
   /// A step enters its term and role before it acts, and sends its messages last.
   private func carryOutThenSettle() {
-    if event.kind == .stop || event.kind == .crash, state.isEmpty { return }
+    if event.name == .stop || event.name == .crash, state.isEmpty { return }
     let entersFirst = isComplete && !event.isReceipt
-    let actsLast = isComplete && event.kind.name == .messageSent
+    let actsLast = isComplete && event.name == .messageSent
     if entersFirst { settleTermAndRole() }
     if !actsLast { carryOut() }
     if !entersFirst, !event.isRoleChange { settleTermAndRole() }
@@ -224,16 +224,16 @@ final class Step: EventReader {
     if followsEachStep { logEnds.settleLog() }
     membershipInUse.settleConfiguration()
     guard followsEachStep else { return }
-    commitIndex.settleCommit(event.commitInShownTerm, isAdvance: isAfter && event.kind.name == .committed)
+    commitIndex.settleCommit(event.commitInShownTerm, isAdvance: isAfter && event.name == .committed)
     applying.settleApplied()
   }
 
   /// Compares the state on a line with the bounds that the server's messages give.
   private func checkStateAgainstMessages() {
-    guard event.kind.name != .troubleReported else { return }
+    guard event.name != .troubleReported else { return }
     // A step that writes entries again passes through a shorter log.
     let hasWholeLog =
-      !event.isStart && event.kind.name != .logTruncated && event.kind.name != .entriesAppended
+      !event.isStart && event.name != .logTruncated && event.name != .entriesAppended
     defer { if hasWholeLog, keepsPromises { promisedEntries.checkPromisedEntry() } }
     guard recording.hasEveryMessage else { return }
     guard let term = state.currentTerm.value else { return commitIndex.checkCommitOfUnknownTerm() }

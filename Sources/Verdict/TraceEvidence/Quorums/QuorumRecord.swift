@@ -86,7 +86,9 @@ package struct QuorumRecord {
   ) -> Report? {
     if event.isStart { servers[slot].restart(at: event, symbols) }
     if event.summarizes != nil { skipRemovedSteps(slot) }
-    if case .snapshotTaken(let snapshot) = event.kind, let shown = snapshot.configuration.value {
+    if event.name == .snapshotTaken, case .snapshotTaken(let snapshot) = event.kind,
+      let shown = snapshot.configuration.value
+    {
       groups[Int(event.group.rawValue)].note(shown, at: event.position, symbols)
     }
     let report = Report(event).flatMap { take($0, event, slot, dialect, ledTerm) }

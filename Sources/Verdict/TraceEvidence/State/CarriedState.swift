@@ -141,7 +141,7 @@ package struct CarriedState {
   }
 
   /// The term that the server has led and is still in after the event.
-  package func ledTerm(after event: TraceEvent) -> Term? {
+  @inline(__always) package func ledTerm(after event: TraceEvent) -> Term? {
     guard let term = after.office?.term, event.observation.moment == .after else { return nil }
     let isCarried = isWhole && after.office?.isHeld == true
     return event.termAfter == term || isCarried ? term : nil

@@ -29,7 +29,7 @@ struct BranchReader {
     }
     noteRemoval(event, context, &tree)
     context.forEachEntry(of: event) { add($0, context, &tree) }
-    if case .messageSent(let message) = event.kind { addInheritedEntry(in: message, &tree) }
+    if event.name == .messageSent, let message = event.message { addInheritedEntry(in: message, &tree) }
   }
 
   /// A candidate may have campaigned again without a line, because that changes no role.

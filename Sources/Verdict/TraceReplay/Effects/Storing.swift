@@ -25,21 +25,23 @@ final class Storing: EventReader {
   /// Takes in what a line proves to be on disk: a start, a completed write, or a request that a peer has granted.
   func noteStored() {
     if isComplete, !storesAtOnce { diskWrites.followDisk() }
-    let write: Persistence? = if case .persisted(let write) = event.kind { write } else { nil }
+    let write: Persistence? =
+      if event.name == .persisted, case .persisted(let write) = event.kind { write } else { nil }
     if write != nil { promises.disk.logsWrites = true }
     let isStored = event.isStart || storesAtOnce
     let earlier = event.isStart ? nil : carried.after.term
     if let term = state.currentTerm.value ?? earlier {
       let isWritten = isStored || write?.coversTermAndVote == true
       let isAnswered = !dialect.reusesIdentities && event.answeredTerm == term
-      if isWritten || isAnswered, term != promises.term?.value || event.isStart,
-        !knownPromises.isTermProvisional
-      {
+      let isNews = term != promises.storedTerm || event.isStart
+      if isWritten || isAnswered, isNews, !knownPromises.isTermProvisional {
         let witness = term == earlier ? carried.after.termWitness : nil
         promises.term = (term, witness ?? event.witness(ofTerm: term))
       }
     }
     guard isStored || write != nil else { return }
+    let highestCommit = max(carried.after.highestCommit?.value ?? .zero, event.shownCommit ?? .zero)
+    guard highestCommit > promises.committedIndex else { return }
     var commit = event.isStart ? nil : carried.after.highestCommit
     if let shown = event.shownCommit, shown > commit?.value ?? .zero { commit = Cited(shown, by: event) }
     guard let commit else { return }

@@ -36,6 +36,8 @@ final class Configurations: EventReader {
 
   /// The voters that the user has declared, if the lines show each reply that could count toward a quorum.
   var declared: ConfigurationID? {
+    // Few runs declare one, and asking the record for every event is costly.
+    if symbols.run.declaredConfigurations.isEmpty { return nil }
     guard let declared = quorumRecord.declaredConfiguration(of: event.group) else { return nil }
     return recording.showsEachPromise(dialect) ? declared : nil
   }

@@ -155,7 +155,7 @@ final class Applying: EventReader {
     appliedEntries.current = state.lastApplied.value
     guard let before, let applied = state.lastApplied.value else { return }
     let recordsEachApply = kinds.showsApplied && kinds.showsLogs
-    let risesUnrecorded = applied > before && recordsEachApply && event.kind.name != .snapshotInstalled
+    let risesUnrecorded = applied > before && recordsEachApply && event.name != .snapshotInstalled
     guard applied < before || risesUnrecorded else { return }
     recorder.refute(.appliedThrough(applied), missOfOrder(applied, expected: before))
   }

@@ -50,7 +50,7 @@ final class Candidacies: EventReader {
   }
 
   private var announcesCampaign: Bool {
-    isAfter && (event.kind == .roleChanged(.candidate) || event.kind == .campaignStarted)
+    isAfter && (event.kind == .roleChanged(.candidate) || event.name == .campaignStarted)
   }
 
   /// Checks the step into a term in which the server campaigns, and enters that term.

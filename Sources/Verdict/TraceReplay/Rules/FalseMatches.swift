@@ -48,7 +48,7 @@ final class FalseMatches: EventReader {
       if isAcknowledgement, message.source != event.server { noteReceivedMatch(message, in: term) }
       return
     }
-    guard event.kind.name == .messageSent, message.source == event.server else { return }
+    guard event.name == .messageSent, message.source == event.server else { return }
     if isAcknowledgement { noteSentMatch(message, in: term) }
     if message.body.isReplication { noteRequest(message, in: term) }
   }

@@ -35,14 +35,15 @@ final class GivenVotes: EventReader {
   func enterVote(_ shown: OwnVote) {
     if shown.isImplied, has(.asksItself) { return }
     recorder.credit(.voteIsKept)
-    let earlier = promises[shown.term]
-    let isOfThisProcess = earlier?.incarnation == knownPromises.incarnation
-    if earlier != nil, !isOfThisProcess { recorder.credit(.restartKeepsVote) }
+    let standing = promises.standing(in: shown.term)
+    let isOfThisProcess = standing?.incarnation == knownPromises.incarnation
+    if standing != nil, !isOfThisProcess { recorder.credit(.restartKeepsVote) }
     // A vote that a crash may have lost counts as a new one when it is shown again after the restart.
-    if earlier?.candidate == shown.candidate, isOfThisProcess || earlier?.isStored == true {
-      if earlier?.isImplied == true, !shown.isImplied { promises[shown.term]?.isImplied = false }
+    if standing?.candidate == shown.candidate, isOfThisProcess || standing?.isStored == true {
+      if standing?.isImplied == true, !shown.isImplied { promises[shown.term]?.isImplied = false }
       return
     }
+    let earlier = promises[shown.term]
     let line = event.witness(
       shown.isImplied ? .becameCandidate(shown.term) : .voted(candidate: shown.candidate, shown.term))
     promises[shown.term] = Promises.Vote(
@@ -74,12 +75,13 @@ final class GivenVotes: EventReader {
 
   func checkVoteIsRemembered() {
     guard case .known(let vote) = state.votedFor, let term = state.currentTerm.value,
-      let earlier = promises[term],
-      earlier.incarnation == knownPromises.incarnation ? !earlier.isImplied : earlier.isStored
+      let standing = promises.standing(in: term),
+      standing.incarnation == knownPromises.incarnation ? !standing.isImplied : standing.isStored
     else { return }
     recorder.credit(.restartKeepsVote)
     // `enterVote` reports a vote for another candidate.
-    guard vote == nil, OneVote.judge(vote: vote, after: earlier.candidate) == .contradicted else { return }
+    guard vote == nil, let earlier = promises[term] else { return }
+    guard OneVote.judge(vote: vote, after: earlier.candidate) == .contradicted else { return }
     reportForgotten(earlier, now: nil)
   }
 
@@ -96,7 +98,7 @@ final class GivenVotes: EventReader {
 
   /// A vote is on disk after a completed write, and a candidate's own once a peer has granted its request.
   private func noteStorageOfVote() {
-    guard let term = voting.votedTerm, let vote = promises[term], !vote.isStored else { return }
+    guard let term = voting.votedTerm, let vote = promises.standing(in: term), !vote.isStored else { return }
     let isAnswered = vote.candidate == event.server && !dialect.reusesIdentities && event.answeredTerm == term
     switch event.kind {
     case .persisted(let write) where write.coversTermAndVote:

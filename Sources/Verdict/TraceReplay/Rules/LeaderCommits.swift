@@ -159,7 +159,7 @@ final class LeaderCommits: EventReader {
 
   /// Takes in a commit that has enough acknowledgements, each of which must be true.
   private func rely(on backing: Backing, _ commit: LogIndex, _ k: Int, _ shown: Statement) {
-    if isComplete, !storesAtOnce, event.kind.name == .committed,
+    if isComplete, !storesAtOnce, event.name == .committed,
       dialect.showsMessages || configurations.isCertain
     {
       diskWrites.watchWrites(for: backing, commit, k)

@@ -127,7 +127,7 @@ final class MembershipChanges: EventReader {
 
   /// Compares a proposal with the leader's previous one, in a trace whose lines need not show the whole state.
   private func checkAgainstOwnChange() {
-    guard event.kind.name == .configurationProposed,
+    guard event.name == .configurationProposed,
       dialect.isReadAsWritten || knownCommits.showsOnlyChanges && configurations.showsChangesInLog,
       let report = QuorumRecord.Report(event)
     else { return }

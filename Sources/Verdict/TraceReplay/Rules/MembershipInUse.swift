@@ -37,7 +37,7 @@ final class MembershipInUse: EventReader {
   /// A handler may truncate, append, store and apply entries before it restores its configuration, because none of these
   /// steps counts a quorum. A leader's commit does count one.
   func followLogChange() {
-    switch event.kind.name {
+    switch event.name {
     case .logTruncated, .entriesAppended, .snapshotInstalled: openChanges.isChangingLog = true
     case .persisted, .applied, .troubleReported: break
     case .committed where implied.role != .leader: break
@@ -55,7 +55,7 @@ final class MembershipInUse: EventReader {
     else { return }
     recorder.tested()
     // After a change of the log, only later lines show the resulting configuration.
-    let mayBeUpdatedLater = openChanges.isChangingLog || event.kind.name == .configurationProposed
+    let mayBeUpdatedLater = openChanges.isChangingLog || event.name == .configurationProposed
     guard latest.configuration != shown, !mayBeUpdatedLater else { return }
     recorder.refute(
       .configurationIs(shown), missOfUse(shown, latest: latest.configuration), because: lastLines.log)
@@ -129,7 +129,7 @@ final class MembershipInUse: EventReader {
   /// Derives the configuration from the log if no line shows it; it becomes unknown if the log's entries are uncertain.
   func followConfiguration() {
     guard configurations.showsChangesInLog, !configurations.isCertain,
-      event.kind.name != .configurationProposed
+      event.name != .configurationProposed
     else { return }
     let keepsOwnChange =
       implied.role == .leader && ledTerms.leadership.flatMap { campaigns[$0].lastChange } != nil

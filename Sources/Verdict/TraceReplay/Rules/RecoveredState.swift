@@ -125,9 +125,9 @@ final class RecoveredState: EventReader {
   }
 
   private func checkRecoveredVote(in term: Term) {
-    guard case .known(let vote) = state.votedFor,
-      case (let given, let line, let restart?)? = knownPromises.bindingVote(in: term),
-      OneVote.judge(vote: vote, after: given.candidate) == .contradicted
+    guard case .known(let vote) = state.votedFor, let standing = promises.standing(in: term),
+      OneVote.judge(vote: vote, after: standing.candidate) == .contradicted,
+      case (let given, let line, let restart?)? = knownPromises.bindingVote(in: term)
     else { return }
     promises[term]?.isBroken = true
     if let lostTerm = lossOfTerm(term, provenBy: line, in: restart) {

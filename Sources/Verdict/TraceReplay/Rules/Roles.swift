@@ -101,7 +101,7 @@ final class Roles: EventReader {
       statement = term.map { wins ? .becameLeader($0) : .leads($0) } ?? statement
       becomeLeader(statement, in: term)
     case .candidate:
-      let begins = event.isRoleChange || event.kind == .campaignStarted
+      let begins = event.isRoleChange || event.name == .campaignStarted
       if let term, begins { statement = .becameCandidate(term) }
       if let term, implied.role != nil {
         let miss = Candidacies.missOfCampaign(from: term, in: term)

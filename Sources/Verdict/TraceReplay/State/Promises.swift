@@ -21,6 +21,14 @@ struct Promises {
     var isBroken = false
   }
 
+  /// A vote without its lines, which is cheap to copy; most events only repeat a known vote.
+  struct Standing {
+    let candidate: ServerID
+    let incarnation: UInt32
+    let isStored: Bool
+    let isImplied: Bool
+  }
+
   /// A claim that the server's log matches the log of a term's leader up to an index.
   struct Entry {
     enum Kind {
@@ -65,22 +73,35 @@ struct Promises {
 
   subscript(term: Term) -> Vote? {
     get {
-      let place = place(of: term)
+      let place = Self.place(of: term, in: votes)
       return place < votes.count && votes[place].term == term ? votes[place] : nil
     }
     set {
-      let place = place(of: term)
+      let place = Self.place(of: term, in: votes)
       votes.replaceSubrange(place..<place + (self[term] == nil ? 0 : 1), with: newValue.map { [$0] } ?? [])
     }
   }
 
-  private func place(of term: Term) -> Int {
+  @inline(__always) func standing(in term: Term) -> Standing? {
+    let votes = votes
+    let place = Self.place(of: term, in: votes)
+    guard place < votes.count, votes[place].term == term else { return nil }
+    return Standing(
+      candidate: votes[place].candidate, incarnation: votes[place].incarnation,
+      isStored: votes[place].isStored, isImplied: votes[place].isImplied)
+  }
+
+  private static func place(of term: Term, in votes: [Vote]) -> Int {
     guard !votes.isEmpty, votes[votes.count - 1].term >= term else { return votes.count }
     return votes[votes.count - 1].term == term ? votes.count - 1 : votes.partitioningIndex { $0.term >= term }
   }
 
+  // These two are read for every event. A rule that unwraps `term` or `committed` itself copies all promises.
+  @inline(__always) var storedTerm: Term? { term?.value }
+  @inline(__always) var committedIndex: LogIndex { _committed.wrappedValue?.value ?? .zero }
+
   mutating func raiseCommitted(to commit: Cited<LogIndex>) {
-    if commit.value > committed?.value ?? .zero { committed = commit }
+    if commit.value > committedIndex { committed = commit }
   }
 
   mutating func forgetEntries() {
