@@ -50,7 +50,7 @@ final class Step: EventReader {
   private let terms: Terms
   private let transitions: Transitions
   @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var ownSnapshots: ProcessSnapshots
+  @ReadOnly @Indirect private var ownSnapshots: ProcessSnapshots
   @Writable private var implied: TrackedState
   @Writable private var campaigns: RecentCampaigns
   @Writable private var previousStep: PreviousStep

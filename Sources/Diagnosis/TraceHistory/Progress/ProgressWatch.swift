@@ -23,8 +23,9 @@ package struct ProgressWatch {
 
   /// Nil unless a test or a simulator recorded the run.
   private var steps: DueSteps?
-  /// Nil before the first line that it needs.
-  private var messages: MessageWatch?
+  /// Nil before the first line that it needs; most groups of a fleet have none.
+  private var boxedMessages: Indirect<MessageWatch>?
+  private var messages: MessageWatch? { boxedMessages?.wrappedValue }
   private var hasBegun = false
 
   package init() {}
@@ -52,10 +53,10 @@ package struct ProgressWatch {
     if !hasBegun, Self.isOwnRun(dialect, symbols) { steps = DueSteps(dialect, symbols) }
     hasBegun = true
     steps?.consider(event, configuration, symbols)
-    if messages == nil, MessageWatch.begins(with: event, dialect, symbols, readsStates: steps == nil) {
-      messages = MessageWatch(readsStates: steps == nil)
+    if boxedMessages == nil, MessageWatch.begins(with: event, dialect, symbols, readsStates: steps == nil) {
+      boxedMessages = Indirect(wrappedValue: MessageWatch(readsStates: steps == nil))
     }
-    messages?.consider(event, configuration, dialect, symbols)
+    boxedMessages?.wrappedValue.consider(event, configuration, dialect, symbols)
   }
 
   /// - Parameters:

@@ -34,7 +34,7 @@ struct Standing {
   /// The lines that show it before the first election.
   private(set) var stepsInTermZero = 0
   /// What the latest leader has printed about it.
-  var progress: FollowerProgress?
+  @OutOfLine var progress: FollowerProgress?
   var isVoter = true
   var isMember = true
   var waits: [Wait] = []

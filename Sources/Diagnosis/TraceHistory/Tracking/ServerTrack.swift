@@ -12,6 +12,7 @@ package struct ServerTrack {
   // Tracks share these until they change them, because most replicas of a fleet never do.
   private static let noWork = Indirect(wrappedValue: LeaderWork())
   private static let noTroubles = Indirect(wrappedValue: SignLog())
+  private static let noMarks = Indirect(wrappedValue: ProcessMarks())
 
   package let group: GroupID
   /// The name that its latest line uses.
@@ -52,7 +53,7 @@ package struct ServerTrack {
   var heard: (from: ServerID, term: Term, isCandidate: Bool)?
   /// The last reply with a higher term than the server's own.
   @OutOfLine var lastAnswer: (from: ServerID, term: Term)?
-  var process = ProcessMarks()
+  @Indirect var process: ProcessMarks
   /// The panics that have no timestamp of their own.
   var undatedPanics: [SourcePosition] = []
   /// The lines since its last leader in which the server reports that it has none.
@@ -66,6 +67,7 @@ package struct ServerTrack {
   {
     _work = Self.noWork
     _troubles = Self.noTroubles
+    _process = Self.noMarks
     self.dialect = dialect
     self.symbols = symbols
     self.group = group
@@ -137,7 +139,7 @@ package struct ServerTrack {
     apply(event, stamp)
     if event.observation.moment == .after { takeState(of: event, stamp) }
     watchTimer(event, stamp)
-    process.awaitsStart = false
+    if process.awaitsStart { process.awaitsStart = false }
     if place < segments.count - 1, segments[place].role == .follower,
       role == .candidate || role == .preCandidate
     {

@@ -84,7 +84,7 @@ package struct TrackRecorder {
         ServerTrack(
           group: event.group, server: event.server, file: event.position.file, dialect: dialect,
           symbols: symbols))
-      tracks[place].process.precedesGroup = filesWithProcessStarts.contains(key.file)
+      if filesWithProcessStarts.contains(key.file) { tracks[place].process.precedesGroup = true }
     }
     if tracks[place].server != event.server { tracks[place].rename(to: event.server) }
     tracks[place].dialect = dialect

@@ -31,12 +31,12 @@ struct KilledInstances {
     @Indirect var start: SourcePosition?
     @Indirect var startTerm: Term?
     /// The highest commit index that the new process may know; nil if it may know any.
-    var commitLimit: LogIndex?
+    @Indirect var commitLimit: LogIndex?
     /// The latest requests that this process has not answered, and those that the old one left unanswered.
     @Indirect var unanswered = PendingRequests<Void>()
     @Indirect var inherited = PendingRequests<Void>()
     /// The highest term in which this process has sent a request, and the same for the old one.
-    var requestTerm: Term?
+    @Indirect var requestTerm: Term?
     @Indirect var oldRequestTerm: Term?
     @Indirect var progress = ContinuedProgress()
   }

@@ -17,7 +17,7 @@ final class LeaderRequests: EventReader {
   @Writable private var promises: Promises
   @Writable @Indirect private var following: Following
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var logHistory: LogHistory
   @Writable private var lastLines: LastLines
   @Writable private var handling: Handling

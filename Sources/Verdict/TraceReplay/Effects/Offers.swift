@@ -7,8 +7,8 @@ final class Offers: EventReader {
   let current: CurrentEvent
   private let possibleEntries: PossibleEntries
   @ReadOnly private var recording: ServerRecording
-  @Writable private var offered: OfferedEntries
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var offered: OfferedEntries
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var openRequests: PendingRequests<RequestArrival>
   @Writable private var group: GroupTerms
 

@@ -10,7 +10,7 @@ final class Responses: EventReader {
   @ReadOnly private var implied: TrackedState
   @ReadOnly private var recording: ServerRecording
   @ReadOnly private var roleHistory: RoleHistory
-  @Writable private var offered: OfferedEntries
+  @Writable @Indirect private var offered: OfferedEntries
   @Writable private var campaigns: RecentCampaigns
   @Writable private var group: GroupTerms
 

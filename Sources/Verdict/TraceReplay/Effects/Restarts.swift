@@ -18,11 +18,11 @@ final class Restarts: EventReader {
   @Writable private var implied: TrackedState
   @Writable @Indirect private var following: Following
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var lastLines: LastLines
   @Writable private var roleHistory: RoleHistory
   @Writable private var commitState: CommitState
-  @Writable private var ownSnapshots: ProcessSnapshots
+  @Writable @Indirect private var ownSnapshots: ProcessSnapshots
 
   init(_ wiring: Wiring) {
     current = wiring.state.current

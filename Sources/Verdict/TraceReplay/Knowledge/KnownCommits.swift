@@ -8,11 +8,11 @@ final class KnownCommits: EventReader {
   @ReadOnly private var carried: CarriedState
   @ReadOnly private var recording: ServerRecording
   @ReadOnly @Indirect private var following: Following
-  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var commitBounds: CommitBounds
   @ReadOnly private var lastLines: LastLines
   @ReadOnly private var openRequests: PendingRequests<RequestArrival>
   @ReadOnly private var commitState: CommitState
-  @ReadOnly private var ownSnapshots: ProcessSnapshots
+  @ReadOnly @Indirect private var ownSnapshots: ProcessSnapshots
 
   init(_ wiring: Wiring) {
     current = wiring.state.current

@@ -7,7 +7,7 @@ final class PossibleEntries: EventReader {
   let current: CurrentEvent
   private let configurations: Configurations
   @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var offered: OfferedEntries
+  @ReadOnly @Indirect private var offered: OfferedEntries
   @ReadOnly private var group: GroupTerms
 
   init(_ wiring: Wiring) {

@@ -10,9 +10,9 @@ final class Corrections: EventReader {
   @ReadOnly private var recording: ServerRecording
   @Writable private var answered: [OpenRequest]
   @Writable private var promises: Promises
-  @Writable private var offered: OfferedEntries
+  @Writable @Indirect private var offered: OfferedEntries
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable @Indirect private var inputs: RecentInputs
   @Writable private var openRequests: PendingRequests<RequestArrival>
   @Writable @Indirect private var sentTerms: OutdatedTerms.Sender

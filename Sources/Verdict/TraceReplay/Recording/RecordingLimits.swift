@@ -11,7 +11,7 @@ final class RecordingLimits: EventReader {
   @Writable private var implied: TrackedState
   @Writable private var recording: ServerRecording
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var quorumRecord: QuorumRecord
 
   init(_ wiring: Wiring) {

@@ -10,11 +10,11 @@ final class SummarizedSteps: EventReader {
   private let wholeProcess: ReplayedProcess.Cells
   @Writable private var implied: TrackedState
   @Writable private var promises: Promises
-  @Writable private var offered: OfferedEntries
+  @Writable @Indirect private var offered: OfferedEntries
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var askedTerm: Term
-  @Writable private var ownSnapshots: ProcessSnapshots
+  @Writable @Indirect private var ownSnapshots: ProcessSnapshots
 
   init(_ wiring: Wiring) {
     current = wiring.state.current

@@ -15,11 +15,11 @@ final class Acknowledgements: EventReader {
   @ReadOnly private var implied: TrackedState
   @ReadOnly private var answered: [OpenRequest]
   @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var commitBounds: CommitBounds
   @ReadOnly private var handling: Handling
   @ReadOnly private var commitState: CommitState
   @Writable private var promises: Promises
-  @Writable private var offered: OfferedEntries
+  @Writable @Indirect private var offered: OfferedEntries
   @Writable @Indirect private var following: Following
   @Writable private var logHistory: LogHistory
   @Writable @Indirect private var ownLog: ShownLog

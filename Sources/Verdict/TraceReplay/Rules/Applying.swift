@@ -16,7 +16,7 @@ final class Applying: EventReader {
   private let divergentCommands: DivergentCommands
   @ReadOnly private var carried: CarriedState
   @ReadOnly private var recording: ServerRecording
-  @Writable private var ownSnapshots: ProcessSnapshots
+  @Writable @Indirect private var ownSnapshots: ProcessSnapshots
   @Writable @Indirect private var appliedEntries: AppliedEntries
 
   init(_ wiring: Wiring) {

@@ -21,8 +21,8 @@ final class CommitIndex: EventReader {
   @ReadOnly private var handling: Handling
   @ReadOnly @Indirect private var inputs: RecentInputs
   @ReadOnly @Indirect private var ownLog: ShownLog
-  @ReadOnly private var ownSnapshots: ProcessSnapshots
-  @Writable private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var ownSnapshots: ProcessSnapshots
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var commitState: CommitState
 
   init(_ wiring: Wiring) {

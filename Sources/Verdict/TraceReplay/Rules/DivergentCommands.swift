@@ -16,7 +16,7 @@ final class DivergentCommands: EventReader {
   @ReadOnly private var recording: ServerRecording
   @ReadOnly @Indirect private var following: Following
   @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var commitBounds: CommitBounds
   @ReadOnly @Indirect private var appliedEntries: AppliedEntries
   @Writable private var appliedCommands: AppliedCommands
 

@@ -17,7 +17,7 @@ final class Elections: EventReader {
   @ReadOnly @Indirect private var inputs: RecentInputs
   @ReadOnly private var roleHistory: RoleHistory
   @ReadOnly private var voting: Voting
-  @Writable private var offered: OfferedEntries
+  @Writable @Indirect private var offered: OfferedEntries
   @Writable private var campaigns: RecentCampaigns
   @Writable private var group: GroupTerms
 

@@ -15,7 +15,7 @@ final class FalseMatches: EventReader {
   @ReadOnly @Indirect private var following: Following
   @ReadOnly private var lastLines: LastLines
   @ReadOnly private var openRequests: PendingRequests<RequestArrival>
-  @Writable private var openMatches: OpenMatches
+  @Writable @Indirect private var openMatches: OpenMatches
   @Writable private var claimedMatches: [Term: ClaimedMatches]
 
   init(_ wiring: Wiring) {

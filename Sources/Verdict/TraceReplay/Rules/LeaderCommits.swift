@@ -21,7 +21,7 @@ final class LeaderCommits: EventReader {
   @ReadOnly @Indirect private var ownLog: ShownLog
   @Writable private var promises: Promises
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var group: GroupTerms
 
   init(_ wiring: Wiring) {

@@ -22,9 +22,9 @@ final class LeaderLog: EventReader {
   @ReadOnly @Indirect private var sentTerms: OutdatedTerms.Sender
   @ReadOnly @Indirect private var ownLog: ShownLog
   @ReadOnly private var commitState: CommitState
-  @Writable private var offered: OfferedEntries
+  @Writable @Indirect private var offered: OfferedEntries
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var group: GroupTerms
 
   init(_ wiring: Wiring) {

@@ -15,7 +15,7 @@ final class MembershipChanges: EventReader {
   private let transitions: Transitions
   @ReadOnly private var carried: CarriedState
   @ReadOnly private var implied: TrackedState
-  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var commitBounds: CommitBounds
   @ReadOnly private var lastLines: LastLines
   @ReadOnly @Indirect private var previousState: Cited<Observation>?
   @ReadOnly @Indirect private var inputs: RecentInputs

@@ -11,7 +11,7 @@ final class PromisedEntries: EventReader {
   private let possibleEntries: PossibleEntries
   @ReadOnly private var answered: [OpenRequest]
   @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var commitBounds: CommitBounds
   @Writable private var promises: Promises
   @Writable @Indirect private var following: Following
   @Writable @Indirect private var truncation: Cited<LogIndex>?

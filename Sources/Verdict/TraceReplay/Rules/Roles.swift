@@ -14,7 +14,7 @@ final class Roles: EventReader {
   private let transitions: Transitions
   @ReadOnly private var recording: ServerRecording
   @ReadOnly @Indirect private var following: Following
-  @ReadOnly private var commitBounds: CommitBounds
+  @ReadOnly @Indirect private var commitBounds: CommitBounds
   @ReadOnly @Indirect private var inputs: RecentInputs
   @Writable private var implied: TrackedState
   @Writable private var campaigns: RecentCampaigns

@@ -19,7 +19,7 @@ final class SkippedCommands: EventReader {
   @ReadOnly private var carried: CarriedState
   @ReadOnly private var recording: ServerRecording
   @ReadOnly private var lastLines: LastLines
-  @ReadOnly private var ownSnapshots: ProcessSnapshots
+  @ReadOnly @Indirect private var ownSnapshots: ProcessSnapshots
   @Writable @Indirect private var appliedEntries: AppliedEntries
   @Writable private var appliedCommands: AppliedCommands
 

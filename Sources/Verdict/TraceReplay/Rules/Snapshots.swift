@@ -20,7 +20,7 @@ final class Snapshots: EventReader {
   @Writable private var handling: Handling
   @Writable @Indirect private var ownLog: ShownLog
   @Writable private var commitState: CommitState
-  @Writable private var ownSnapshots: ProcessSnapshots
+  @Writable @Indirect private var ownSnapshots: ProcessSnapshots
   @Writable @Indirect private var appliedEntries: AppliedEntries
 
   init(_ wiring: Wiring) {

@@ -22,7 +22,7 @@ final class VoteRequests: EventReader {
   @ReadOnly private var logHistory: LogHistory
   @ReadOnly @Indirect private var ownLog: ShownLog
   @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitBounds: CommitBounds
+  @Writable @Indirect private var commitBounds: CommitBounds
   @Writable private var understated: [ServerID: Understatement]
   @Writable private var quorumRecord: QuorumRecord
 

@@ -27,10 +27,10 @@ struct ReplayedProcess {
   /// Its latest truncation, unless an append has restored what it had promised.
   @Indirect var truncation: Cited<LogIndex>?
   var commitState = CommitState()
-  var ownSnapshots = ProcessSnapshots()
+  @Indirect var ownSnapshots = ProcessSnapshots()
   @Indirect var appliedEntries = AppliedEntries()
 
-  var openMatches = OpenMatches()
+  @Indirect var openMatches = OpenMatches()
   var openReads: [OpenRead] = []
   @Indirect var openChanges = OpenChanges()
 
@@ -72,9 +72,9 @@ extension ReplayedProcess {
     let ownLog = Cell(blank._ownLog)
     let truncation = Cell(blank._truncation)
     let commitState = Cell(blank.commitState)
-    let ownSnapshots = Cell(blank.ownSnapshots)
+    let ownSnapshots = Cell(blank._ownSnapshots)
     let appliedEntries = Cell(blank._appliedEntries)
-    let openMatches = Cell(blank.openMatches)
+    let openMatches = Cell(blank._openMatches)
     let openReads = Cell(blank.openReads)
     let openChanges = Cell(blank._openChanges)
 
@@ -102,9 +102,9 @@ extension ReplayedProcess {
     cells.ownLog.exchange(&_ownLog)
     cells.truncation.exchange(&_truncation)
     cells.commitState.exchange(&commitState)
-    cells.ownSnapshots.exchange(&ownSnapshots)
+    cells.ownSnapshots.exchange(&_ownSnapshots)
     cells.appliedEntries.exchange(&_appliedEntries)
-    cells.openMatches.exchange(&openMatches)
+    cells.openMatches.exchange(&_openMatches)
     cells.openReads.exchange(&openReads)
     cells.openChanges.exchange(&_openChanges)
   }

@@ -9,10 +9,10 @@ struct ReplayedServer {
 
   var recording = ServerRecording()
   var promises = Promises()
-  var offered = OfferedEntries()
+  @Indirect var offered = OfferedEntries()
   @Indirect var following = Following()
   var campaigns = RecentCampaigns()
-  var commitBounds = CommitBounds()
+  @Indirect var commitBounds = CommitBounds()
   var logHistory = LogHistory()
   /// The latest term in which it has received a vote request.
   var askedTerm = Term.zero
@@ -42,10 +42,10 @@ extension ReplayedServer {
   final class Cells {
     let recording = Cell(blank.recording)
     let promises = Cell(blank.promises)
-    let offered = Cell(blank.offered)
+    let offered = Cell(blank._offered)
     let following = Cell(blank._following)
     let campaigns = Cell(blank.campaigns)
-    let commitBounds = Cell(blank.commitBounds)
+    let commitBounds = Cell(blank._commitBounds)
     let logHistory = Cell(blank.logHistory)
     let askedTerm = Cell(blank.askedTerm)
     let bootstrapIndex = Cell(blank.bootstrapIndex)
@@ -56,10 +56,10 @@ extension ReplayedServer {
   mutating func exchange(with cells: Cells) {
     cells.recording.exchange(&recording)
     cells.promises.exchange(&promises)
-    cells.offered.exchange(&offered)
+    cells.offered.exchange(&_offered)
     cells.following.exchange(&_following)
     cells.campaigns.exchange(&campaigns)
-    cells.commitBounds.exchange(&commitBounds)
+    cells.commitBounds.exchange(&_commitBounds)
     cells.logHistory.exchange(&logHistory)
     cells.askedTerm.exchange(&askedTerm)
     cells.bootstrapIndex.exchange(&bootstrapIndex)
