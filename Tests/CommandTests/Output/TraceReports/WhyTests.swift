@@ -49,7 +49,8 @@ struct WhyTests {
     let rules = Set(text.matches(of: /(?:inferred|guessed) by (\w+)/).map(\.1))
     #expect(rules.count > 3)
     for rule in rules {
-      #expect(words(try Sandbox().run("raft-trace explain \(rule)").output).contains("rule of the diagnosis"))
+      let explanation = words(try Sandbox().run("raft-trace explain \(rule)").output)
+      #expect(explanation.contains("inference of the diagnosis"))
     }
   }
 
