@@ -126,7 +126,11 @@ package struct OpenFindings: Sendable {
       return kind == .stateLost ? warnings.append(warning) : interventions.append(warning)
     default: break
     }
-    let endsWithRejoining = kind == .slowServer || kind == .noQuorum && warning.claims.isEmpty
+    // A server whose link keeps breaking follows the leader between the breaks, so that proves no repair.
+    let isolated = warning.facts.all(Isolation.self).map(\.server)
+    let mayRecur = isLate && Set(isolated).count < isolated.count
+    let isSingleIsolation = kind == .noQuorum && warning.claims.isEmpty && !mayRecur
+    let endsWithRejoining = kind == .slowServer || isSingleIsolation
     let hasRejoined = endsWithRejoining && group?.hasRejoined(warning.servers, after: last) == true
     let isOver = group?.isOver == true || hasRejoined
     let lasts = group?.leader.map { outlasts(warning, electionAt: $0.during.begin) } ?? isLate

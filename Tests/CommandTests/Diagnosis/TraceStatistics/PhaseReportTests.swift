@@ -54,6 +54,20 @@ struct PhaseReportTests {
     #expect(statuses == [degraded, outage])
   }
 
+  /// The link between n1 and the leader breaks every 10 s, and the logs end after n1 has returned for the second time.
+  @Test func aServerThatWasCutOffTwiceIsNotWellBetweenTheBreaks() throws {
+    let outcome = try Sandbox().run(
+      """
+      for name in n1 n2 n3 n4; do
+        zcat Tests/Clusters/Operations/etcd-7602-promote-learner+flapping-link/$name.log.gz |
+          sed '/T03:55:[1-5]/,$d' >$name.log
+      done
+      raft-trace check --fail-on degraded n?.log
+      """)
+    #expect(outcome.status == 1)
+    #expect(outcome.output.contains("DEGRADED  n1 "), "\(outcome)")
+  }
+
   @Test func aTransferOfLeadershipIsNoOutage() throws {
     let json = try run("raft-trace check --output json *.gz", in: "etcd-rolling-upgrade").output
     #expect(json.contains("DEGRADED") && !json.contains("OUTAGE"))
