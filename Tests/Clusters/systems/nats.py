@@ -48,6 +48,11 @@ class NATS(System):
         text = json.dumps(configuration, indent=1)
         return [self.program("usr/sbin/nats-server"), "-c", self.configuration(server, "conf", text)]
 
+    def environment(self, server: Server) -> dict[str, str]:
+        # In 2.10.27, the goroutine that sends Raft messages races with the start of the server for the system account.
+        # If it wins, the process drops every Raft message that it sends. With one thread, it starts after the account is set.
+        return {"GOMAXPROCS": "1"}
+
     def status(self, server: Server) -> Status:
         if self.settings.installation.version.startswith("2.9."):
             return self._status_without_terms(server)
