@@ -54,9 +54,8 @@ class Server:
         user = AS_PLAIN_USER if self.is_unprivileged else []
         limit = ["prlimit", f"--nofile={self.open_files_limit}"] if self.open_files_limit else []
         process: Process = {"start": now()}
-        self._exited = threading.Event()
         with open(self.log, "ab") as log:
-            self._child = subprocess.Popen(
+            child = subprocess.Popen(
                 [*self._enter, *user, "setpriv", "--pdeathsig", "KILL", *limit, *command],
                 cwd=folder,
                 env=base | environment,
@@ -65,8 +64,11 @@ class Server:
                 stderr=log,
                 start_new_session=True,
             )
+        # The observer's threads read the last process as soon as the server counts as running.
         self.processes.append(process)
-        threading.Thread(target=self._await_exit, args=(self._child, process, self._exited), daemon=True).start()
+        self._child = child
+        self._exited = threading.Event()
+        threading.Thread(target=self._await_exit, args=(child, process, self._exited), daemon=True).start()
 
     @staticmethod
     def _await_exit(child: subprocess.Popen[bytes], process: Process, exited: threading.Event) -> None:
