@@ -79,7 +79,7 @@ test-browser: tools $(PROGRAM)
 test-recordings: tools $(PROGRAM)
 	$(PYTOOL)/pytest -q Tests/Clusters
 	python3 Tests/Clusters score Tests/Clusters/Recordings --require-all
-	python3 Tests/Clusters moments Tests/Clusters/Recordings Tests/Clusters/Operations --verbose
+	python3 Tests/Clusters moments Tests/Clusters/Recordings Tests/Clusters/Operations --none-false --verbose
 	python3 Tests/Clusters excerpts Tests/Clusters/Recordings --count 40 --days --outputs-every 4
 
 # Records real clusters under faults, and scores the reports.

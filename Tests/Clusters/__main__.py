@@ -87,7 +87,7 @@ def excerpts_command(options: argparse.Namespace) -> bool:
 
 
 def moments_command(options: argparse.Namespace) -> bool:
-    return judge_all(options.recordings, find_executable(options.binary), verbose=options.verbose)
+    return judge_all(options.recordings, find_executable(options.binary), allows_false=not options.none_false, verbose=options.verbose)
 
 
 def repair_command(options: argparse.Namespace) -> bool:
@@ -151,6 +151,7 @@ def parser() -> argparse.ArgumentParser:
     command = commands.add_parser("moments", help="cut the recordings at every other second, and compare the state with the truth")
     command.set_defaults(run=moments_command)
     add_inputs(command)
+    command.add_argument("--none-false", action="store_true", help="also fail on a single false alarm or false all-clear")
     command.add_argument("--verbose", action="store_true", help="list the misses by run and time")
 
     command = commands.add_parser("repair", help="follow the printed advice on real clusters, and check that it repairs them")

@@ -28,7 +28,8 @@ def grade(really: State, reported: State | None) -> Grade:
     return Grade.VAGUE
 
 
-def missed_aims(grades: Counter[Grade]) -> list[str]:
+def missed_aims(grades: Counter[Grade], *, allows_false: bool = True) -> list[str]:
     total = grades.total()
+    at_most = AT_MOST if allows_false else dict.fromkeys(AT_MOST, 0.0)
     too_few = [f"at least {aim}% {each}" for each, aim in AT_LEAST.items() if 100 * grades[each] < aim * total]
-    return too_few + [f"at most {aim}% {each}" for each, aim in AT_MOST.items() if 100 * grades[each] > aim * total]
+    return too_few + [f"at most {aim:g}% {each}" for each, aim in at_most.items() if 100 * grades[each] > aim * total]

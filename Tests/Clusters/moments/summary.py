@@ -70,7 +70,7 @@ def misses(answers: list[Answer]) -> Iterator[str]:
             yield f"{grade(really, reported)}: {reported or 'no state'} {when}; really {really}"
 
 
-def judge_all(paths: list[Path], binary: str, *, verbose: bool) -> bool:
+def judge_all(paths: list[Path], binary: str, *, allows_false: bool, verbose: bool) -> bool:
     """Returns whether the shares meet the aims."""
     recordings = find_recordings(paths)
     answers: list[Answer] = []
@@ -87,7 +87,7 @@ def judge_all(paths: list[Path], binary: str, *, verbose: bool) -> bool:
     grades = Counter(each.grade for each in answers)
     shares = ", ".join(f"{grades[each] / len(answers):.1%} {each}" for each in Grade)
     print(f"{len(answers)} moments of {len(recordings)} runs: {shares}")
-    missed = missed_aims(grades)
+    missed = missed_aims(grades, allows_false=allows_false)
     for aim in missed:
         print(f"The aim of {aim} is missed.")
     return not missed

@@ -45,6 +45,13 @@ def test_each_aim_includes_its_limit(counts, missed):
     assert missed_aims(Counter(dict(zip(Grade, counts, strict=True)))) == missed
 
 
+@pytest.mark.parametrize("false", [Grade.FALSE_ALARM, Grade.FALSE_ALL_CLEAR])
+def test_one_false_moment_fails_only_if_none_is_allowed(false):
+    grades = Counter({Grade.RIGHT: 999, false: 1})
+    assert missed_aims(grades) == []
+    assert missed_aims(grades, allows_false=False) == [f"at most 0% {false}"]
+
+
 def states(truth, *times):
     return [TrueStates(truth).at(at(time)) for time in times]
 
