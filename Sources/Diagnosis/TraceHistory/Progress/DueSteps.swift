@@ -79,9 +79,7 @@ struct DueSteps {
       isTooLarge = true
       return nil
     }
-    // Doubling would waste a place in each group of a fleet.
-    servers.reserveCapacity(servers.count + 1)
-    servers.append(Standing(name))
+    servers.appendSparingly(Standing(name))
     if let configuration { use(configuration, symbols) }
     return servers.count - 1
   }

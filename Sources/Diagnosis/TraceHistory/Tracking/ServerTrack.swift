@@ -274,11 +274,8 @@ package struct ServerTrack {
     // Growing in larger steps copies less, and memory that is reserved but not used costs nothing.
     if segments.count == segments.capacity, segments.count >= 64 {
       segments.reserveCapacity(4 * segments.count)
-    } else if segments.count < 8 {
-      // Small arrays share their pages, and a fleet has one for each replica.
-      segments.reserveCapacity(segments.count + 1)
     }
-    segments.append(segment)
+    segments.appendSparingly(segment)
   }
 
   /// Records the state that a line shows before the effect of its event, if that is not the recorded one.

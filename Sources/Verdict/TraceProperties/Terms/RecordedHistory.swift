@@ -47,9 +47,7 @@ struct RecordedHistory: Sendable {
     } else if states.count - termStart >= Self.termMaximum {
       thin()
     }
-    // A store of many groups has a short history for each replica.
-    if states.count < 2 * Self.edgeLength { states.reserveCapacity(states.count + 1) }
-    states.append(state)
+    states.appendSparingly(state, upTo: 2 * Self.edgeLength)
     guard state.log.reach >= awaited else { return }
     pin(awaiting: LogIndex(.max))
   }

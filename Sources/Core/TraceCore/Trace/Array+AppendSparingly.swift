@@ -1,0 +1,10 @@
+extension Array {
+  /// Appends an element. Up to `limit` elements, the array grows by one place instead of doubling.
+  ///
+  /// This is for the short arrays of which a fleet has one for each group or replica, where unused places add up.
+  @inlinable
+  package mutating func appendSparingly(_ element: consuming Element, upTo limit: Int = 8) {
+    if count < limit { reserveCapacity(count + 1) }
+    append(element)
+  }
+}
