@@ -109,6 +109,8 @@ package final class Cause: Sendable {
   let words: [ErrorPhrase]
   /// Those of `words` that a program prints only as it exits.
   let fatalWords: [ErrorPhrase]
+  /// Those of `words` that a monitor logs at the moment at which it loses a peer.
+  private let monitorWords: [ErrorPhrase]
   /// The words in the log of the other party: the rejected end of a link, or a peer of the failing server.
   let mirroredWords: [ErrorPhrase]
   /// The words that prevent a match (`unless` in the table).
@@ -119,9 +121,15 @@ package final class Cause: Sendable {
   /// Whether the problem lasts until a line ends it, even if it is logged only once.
   package var isLatched: Bool { !endings.isEmpty }
 
+  /// Whether an error is a monitor's notice. Unlike the report of a failed request, it is never older than its line.
+  package func isNoticeOfMonitor(_ error: String) -> Bool {
+    monitorWords.contains { $0.range(in: error.utf8.map(\.lowercased)) != nil }
+  }
+
   private static let keys = [
     "name", "effect", "role", "summary", "says", "first", "confirm", "repair", "usual", "action", "words",
-    "fatal", "mirrored", "unless", "ends", "level", "measures", "warnings", "permanent", "variants",
+    "fatal", "monitor", "mirrored", "unless", "ends", "level", "measures", "warnings", "permanent",
+    "variants",
   ]
 
   private enum Level: String, CaseIterable {
@@ -166,12 +174,15 @@ package final class Cause: Sendable {
     var added: [CauseVariant] = []
     for variant in try fields["variants"]?.list() ?? [] { added.append(try CauseVariant(variant)) }
     // Built-in variants would undo what a mapping has changed.
-    let onlyAdds = Set(fields.keys).isSubset(of: ["name", "words", "fatal", "mirrored", "unless", "variants"])
+    let addingKeys = ["name", "words", "fatal", "monitor", "mirrored", "unless", "variants"]
+    let onlyAdds = Set(fields.keys).isSubset(of: addingKeys)
     variants = added + (onlyAdds ? base?.variants ?? [] : [])
     let isStem = table != nil
     let fatal = try Self.phrases(fields["fatal"], isStem: isStem)
     fatalWords = (base?.fatalWords ?? []) + fatal
-    words = (base?.words ?? []) + (try Self.phrases(fields["words"], isStem: isStem)) + fatal
+    let monitor = try Self.phrases(fields["monitor"], isStem: isStem)
+    monitorWords = (base?.monitorWords ?? []) + monitor
+    words = (base?.words ?? []) + (try Self.phrases(fields["words"], isStem: isStem)) + fatal + monitor
     mirroredWords = (base?.mirroredWords ?? []) + (try Self.phrases(fields["mirrored"], isStem: isStem))
     exceptions = (base?.exceptions ?? []) + (try Self.phrases(fields["unless"], isStem: isStem))
     endings = (base?.endings ?? []) + (try Self.phrases(fields["ends"], isStem: isStem))
@@ -198,6 +209,7 @@ package final class Cause: Sendable {
     advice = variant.advice ?? row.advice
     hasOwnAdvice = variant.advice != nil || row.hasOwnAdvice
     fatalWords = row.fatalWords
+    monitorWords = row.monitorWords
     isNarrowed = variant.summary != nil
     variantName = variant.name
     self.values = values

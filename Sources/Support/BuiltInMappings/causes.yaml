@@ -1361,9 +1361,11 @@
     nats: [error trying to connect]
     other: [unhealthy connection]
     ovn: [connection attempt failed]
-    rabbitmq: [timeout_waiting_for_tables, rabbit on node * down]
+    rabbitmq: [timeout_waiting_for_tables]
     swarm: [error sending message to peer]
     tikv: [send raft msg fail, pd failed to respond]
+  monitor:
+    rabbitmq: [rabbit on node * down]
   unless: [": eof", unexpected eof, reset by peer]
 
 - name: NeverBootstrapped

@@ -414,6 +414,7 @@ struct ProblemBuilder {
   /// Whether the lines may report requests or probes that failed before the peer recovered.
   private func isStale(_ problem: Problem, after recovery: Mark?) -> Bool {
     guard let recovery, problem.isFailedLink else { return false }
+    guard problem.cause?.isNoticeOfMonitor(problem.text) != true else { return false }
     return problem.interval.end - recovery.time <= Thresholds.staleReport
       && problem.interval.length <= problem.longestPause * 2 + Thresholds.jitter
   }
