@@ -100,7 +100,24 @@ struct FinalPhase {
     if hasUnexplainedSigns { return .unexplained }
     if let blindness = Phase.Blindness.ofInput(statistics, isPaste: open.isPaste) { return blindness }
     if isRecoveryUnfinished { return .noLeader }
-    return safety.isViolationSuspected && faults.isEmpty ? .suspectedViolation : nil
+    guard faults.isEmpty else { return nil }
+    if safety.isViolationSuspected { return .suspectedViolation }
+    return lacksSuccessorInOtherGroup ? .noSuccessorInOtherGroup : nil
+  }
+
+  /// Whether a leader recently stepped down in a group that shows no elections, and no group has elected one since.
+  ///
+  /// NATS logs the two under different names, so the group may be one that still seems to have its leader:
+  ///
+  ///     JetStream cluster new stream leader for 'APP > orders'
+  ///     RAFT [44jzkV9D - S-R3F-CNUm34Ok] Detected another leader with higher term, will stepdown
+  private var lacksSuccessorInOtherGroup: Bool {
+    let current = statistics.groups.filter { !$0.history.isReplaced }
+    let withoutElections = current.filter { $0.group != group.group && $0.history.leaderships.isEmpty }
+    let stepDowns = withoutElections.flatMap { $0.ledger?.all(.leadershipEnded) ?? [] }
+    guard let last = stepDowns.map(\.during.end).max(), open.isRecent(last) else { return false }
+    let elections = current.flatMap { $0.ledger?.all(.elected) ?? [] }
+    return !elections.contains { $0.during.end >= last - Thresholds.jitter }
   }
 
   /// Whether an operator began a new lifetime of the cluster, in which no line shows a leader yet.

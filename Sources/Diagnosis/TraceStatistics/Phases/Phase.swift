@@ -44,6 +44,8 @@ package struct Phase: Sendable {
     case noLines
     /// The logs show leaders, and none at this time.
     case noLeader
+    /// A leader of another group stepped down, and no line shows who followed it.
+    case noSuccessorInOtherGroup
     /// All servers probably stopped at some time in the period, and none was left to log it.
     case allStopped
     /// A server may have been out.

@@ -106,6 +106,7 @@ extension Phase.Blindness {
     case .suspectedViolation: "The logs suggest a violation of Raft, but do not prove it."
     case .noLines: "No line was logged at that time."
     case .noLeader: "No line shows a leader at that time."
+    case .noSuccessorInOtherGroup: "A leader of another group stepped down, and no line shows a successor."
     case .unexplained: "The logs do not show whether the errors that they end with affect Raft."
     }
   }
