@@ -217,6 +217,11 @@ private struct FailedLinks {
       return true
     }
     guard let peer = silence.culprit else { return false }
+    // If neither end of a link leads, each is the other's suspect, so their reports are in different episodes.
+    let isMutual = simultaneous(with: silence.interval).contains { other in
+      other.effect == .silent && other.reporter == peer && other.culprit == silence.reporter
+    }
+    if isMutual { return true }
     return ledger.has(.leadershipEnded, about: peer, during: silence.interval, slack: Thresholds.staleReport)
   }
 

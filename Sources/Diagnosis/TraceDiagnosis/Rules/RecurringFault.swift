@@ -17,16 +17,27 @@ extension Rule {
       let series = own.isEmpty ? faults.filter { $0.party == party }.series(until: seen.end) : own
       ledger.conclude(.keepsFailing, from: series, seen)
     }
+    // A link counts in both directions, because either end may be the one that notices a break.
+    let breaks = ledger.brokenLinks.filter { !counted.contains($0.claims[0].id) && $0.isKnownFault }
+    for ends in breaks.map(\.endsOfLink).uniqued {
+      let isExplained = ends.contains { ledger.holds(.keepsFailing, .removed, about: $0) }
+      guard !isExplained else { continue }
+      let series = breaks.filter { $0.endsOfLink == ends }.series(until: seen.end)
+      ledger.conclude(.keepsFailing, from: series, seen)
+    }
   }
 }
 
-/// One time at which a server failed.
+/// One time at which a server or a link failed.
 private struct Occurrence {
   var claims: [Claim]
   var during: Interval
   var cause: Cause?
+  /// Nil unless the fault is that of one link.
+  var link: (reporter: Party, unreached: Party)?
 
-  var party: Party? { claims[0].subject }
+  var party: Party? { link?.unreached ?? claims[0].subject }
+  var endsOfLink: Set<Party> { link.map { [$0.reporter, $0.unreached] } ?? [] }
 
   /// Whether its cause is known, and is not a request to stop.
   var isKnownFault: Bool { cause?.isRequestedStop == false }
@@ -76,6 +87,18 @@ extension Ledger {
     }
   }
 
+  /// The times in which one server did not reach one other.
+  fileprivate var brokenLinks: [Occurrence] {
+    all(.cutOff, .unreachable).compactMap { claim in
+      guard claim.says.count == nil, let why = cause(of: claim)?.says else { return nil }
+      let isOneLink = why.subjects.count == 1 && why.others.count == 1 && why.subjects != why.others
+      guard isOneLink else { return nil }
+      return Occurrence(
+        claims: [claim], during: claim.during, cause: reason(for: claim),
+        link: (reporter: why.others[0], unreached: why.subjects[0]))
+    }
+  }
+
   /// The times in which a server was the only one without a leader, each with what its peers logged meanwhile.
   fileprivate var searchesForLeader: [Occurrence] {
     let ongoing = current(.leads).isEmpty ? [] : current(.lacksLeader)
@@ -112,8 +135,8 @@ extension Ledger {
     let period = Interval(first.during.begin, seen.end)
     let isAlone = first.claims[0].kind == .lacksLeader
     let says = Proposition(
-      kind, kind == .keepsFailing ? first.party.asList : [], cause: isAlone ? .noLeader : nil,
-      count: series.count)
+      kind, kind == .keepsFailing ? first.party.asList : [], others: (first.link?.reporter).asList,
+      cause: isAlone ? .noLeader : nil, count: series.count)
     let effect = conclude(
       says, during: period, .current, from: series.flatMap(\.claims), assuming: .recursAgain)
     let groups = Dictionary(grouping: series) { $0.cause }.values
@@ -127,9 +150,11 @@ extension Ledger {
       case .keepsFailing: nil
       default: .sameFault
       }
+    // Of a link's two directions, the cause states one.
+    let sufferers = first.link == nil ? most.compactMap(\.party).uniqued : most[0].party.asList
+    let reporters = most[0].link.map { [$0.reporter] } ?? shown.flatMap(\.says.others).uniqued
     let common = conclude(
-      Proposition(
-        .suffers, most.compactMap(\.party).uniqued, others: shown.flatMap(\.says.others).uniqued, cause: row),
+      Proposition(.suffers, sufferers, others: reporters, cause: row),
       during: period, .open,
       from: shown + most.flatMap(\.claims).compactMap(explanation) + (isAlone ? [effect] : []),
       assuming: assumption)

@@ -53,7 +53,7 @@ struct DrawnFaults {
 
   private func piece(_ claim: Claim, of recurrence: Claim, in incident: Incident) -> DrawnFault? {
     guard let server = claim.subject else { return nil }
-    let isOut = [.down, .unreachable, .lacksLeader].contains(claim.kind)
+    let isOut = [.down, .unreachable, .cutOff, .lacksLeader].contains(claim.kind)
     guard isOut || recurrence.kind == .keepsLosingLeader else { return nil }
     let namesCondition = incident.cause == nil || recurrence.kind == .keepsFailing
     let condition = claim.condition(words) ?? "deposed"

@@ -91,7 +91,14 @@ extension Claim {
       return "one more failure \(probably)\(isCurrent ? "stops" : "would have stopped") the cluster"
     case .keepsLosingLeader, .keepsFailing:
       let subject = kind == .keepsFailing ? who : "the cluster"
-      let fault = kind == .keepsFailing && says.cause == nil ? "failing" : "losing its leader"
+      let fault =
+        if !says.others.isEmpty {
+          "losing its connection to \(words.names(says.others))"
+        } else if kind == .keepsFailing, says.cause == nil {
+          "failing"
+        } else {
+          "losing its leader"
+        }
       return
         "\(subject) \(verb("keeps", "keep", "kept")) \(fault) (\(words.times(says.count ?? 0)) in \(DurationWords.about(during.length)))"
     case .refusesWrites: return "the cluster \(probably)\(isCurrent ? "refuses" : "refused") writes"

@@ -81,6 +81,8 @@ struct ServerRows {
       case .unreachable: "unreachable"
       case .cannotJoin: "unable to join"
       case .keepsFailing where claim.says.cause != nil: "left out \(Numerals.times(claim.says.count ?? 0))"
+      case .keepsFailing where !claim.says.others.isEmpty:
+        "lost a link \(Numerals.times(claim.says.count ?? 0))"
       case .keepsFailing: "failed \(Numerals.times(claim.says.count ?? 0))"
       case .cutOff: party == claim.subject ? "cut off" : "not reached"
       default: "failing"

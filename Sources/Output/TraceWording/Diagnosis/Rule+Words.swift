@@ -204,7 +204,7 @@ extension Rule {
     "RecurringFault": (
       "a fault that recurs until the logs end is probably not over",
       """
-      A server failed, or the cluster lost a running leader, at least three times with at most ten minutes in between, and the \
+      A server or a link failed, or the cluster lost a running leader, at least three times with at most ten minutes in between, and the \
       logs end before the next time is overdue. The cause is that of most of these times. If different leaders fell silent in \
       turn without noticing it themselves, they probably stalled.
       """

@@ -15,6 +15,9 @@ struct PhaseReportTests {
     ("etcd-shut-down", "NO FAULT All servers", "shut down on request", "SSD"),
     ("etcd-outage-over", "NO FAULT n2 leads", "22:44:55 The cluster had no quorum", "22:44:34 The cluster"),
     ("etcd-flapping-link", "DEGRADED n3", "5 times", "no incident"),
+    ("etcd-link-between-followers", "DEGRADED n1 and n2", "lost a link 5 times", "NO FAULT"),
+    ("etcd-link-noticed-in-turn", "DEGRADED n3", "connection to n1 (3 times", "n1 and n3 got no answer"),
+    ("nats-stream-leader-deposed", "UNKNOWN n3 leads", "no line shows a successor", "NO FAULT"),
     (
       "etcd-replacement-started-as-new", "DEGRADED n4", "--initial-cluster-state existing", "bc6dafc834b9d957"
     ),
@@ -66,6 +69,33 @@ struct PhaseReportTests {
       """)
     #expect(outcome.status == 1)
     #expect(outcome.output.contains("DEGRADED  n1 "), "\(outcome)")
+  }
+
+  /// The last line is the election that follows the first of the two lines "will stepdown".
+  @Test func anElectionUnderTheNameOfAStreamEndsTheDoubtAboutItsLeader() throws {
+    let outcome = try Sandbox().run(
+      """
+      for name in n1 n2 n3; do
+        zcat Tests/Fixtures/Diagnosis/OperationsAndFaults/nats-stream-leader-deposed/$name.log.gz |
+          sed '/ 12:39:5/,$d' >$name.log
+      done
+      raft-trace check n?.log
+      """)
+    #expect(outcome.output.contains("\nNO FAULT  "), "\(outcome)")
+  }
+
+  /// While n2 boots, its peers log "rabbit on node rabbit@n2 up", and "down" a millisecond later. It is up at 13:53:52.
+  @Test(arguments: [("13:53:4[89]|13:53:5", "DEGRADED"), ("13:53:5[4-9]", "NO FAULT")])
+  func aMonitorThatLosesAPeerAtOnceIsNotReportingAnOldRequest(end: String, state: String) throws {
+    let outcome = try Sandbox().run(
+      """
+      for name in n1 n2 n3; do
+        zcat Tests/Clusters/Recordings/rabbitmq-131-kill+add-member+remove-member/$name.log.gz |
+          sed -E '/ (\(end)|13:5[4-9])/,$d' >$name.log
+      done
+      raft-trace check n?.log
+      """)
+    #expect(outcome.output.contains("\n\(state)  "), "\(outcome)")
   }
 
   @Test func aTransferOfLeadershipIsNoOutage() throws {
