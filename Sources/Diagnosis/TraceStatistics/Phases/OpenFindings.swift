@@ -132,7 +132,7 @@ package struct OpenFindings: Sendable {
     let isSingleIsolation = kind == .noQuorum && warning.claims.isEmpty && !mayRecur
     let endsWithRejoining = kind == .slowServer || isSingleIsolation
     let hasRejoined = endsWithRejoining && group?.hasRejoined(warning.servers, after: last) == true
-    let isOver = group?.isOver == true || hasRejoined
+    let isOver = group?.isOver == true || hasRejoined || group?.endsWithRemoval(warning) == true
     let lasts = group?.leader.map { outlasts(warning, electionAt: $0.during.begin) } ?? isLate
     if !isOver, lasts || !warning.claims.isEmpty {
       warnings.append(warning)
@@ -267,6 +267,18 @@ extension StatisticsReport.Group {
       let periods = ledger?.timelines[.server(server)]?.periods ?? []
       return (periods.reversed().prefix { $0.condition == .follower }.last?.during.begin).isAtOrAfter(
         report - Thresholds.reaction)
+    }
+  }
+
+  /// Whether a warning only says that peers rejected servers between their removal and their exit.
+  fileprivate func endsWithRemoval(_ warning: ClusterWarning) -> Bool {
+    guard warning.kind == .notAMember, let last = warning.evidence.latest, let ledger else { return false }
+    let reports = warning.facts.all(ReportedProblem.self)
+    guard !reports.isEmpty, !reports.contains(where: \.isFromNonvoter) else { return false }
+    return reports.flatMap(\.peers).allSatisfy { peer in
+      ledger.current(.removed, about: .server(peer)).contains {
+        last <= $0.during.begin + Thresholds.shutdown
+      }
     }
   }
 

@@ -12,6 +12,7 @@ struct PhaseReportTests {
     ("etcd-learner-promoted", "NO FAULT n2 leads", "n4 was promoted from learner to voter", "unreachable"),
     ("etcd-defragmented", "NO FAULT n2 leads", "were defragmented", "SSD"),
     ("etcd-member-replaced", "NO FAULT n3 leads", "n4 was added in its place", "member add"),
+    ("etcd-removed-while-running", "NO FAULT n2 leads", "n1 was removed", "cannot be elected"),
     ("etcd-shut-down", "NO FAULT All servers", "shut down on request", "SSD"),
     ("etcd-outage-over", "NO FAULT n2 leads", "22:44:55 The cluster had no quorum", "22:44:34 The cluster"),
     ("etcd-flapping-link", "DEGRADED n3", "5 times", "no incident"),
