@@ -121,7 +121,7 @@ package final class Cause: Sendable {
   /// Whether the problem lasts until a line ends it, even if it is logged only once.
   package var isLatched: Bool { !endings.isEmpty }
 
-  /// Whether an error is a monitor's notice. Unlike the report of a failed request, it is never older than its line.
+  /// Whether an error is a monitor's notice, which is never late, as the report of a failed request may be.
   package func isNoticeOfMonitor(_ error: String) -> Bool {
     monitorWords.contains { $0.range(in: error.utf8.map(\.lowercased)) != nil }
   }

@@ -1,5 +1,5 @@
 extension Array {
-  /// Appends an element. Up to `limit` elements, the array grows by one place instead of doubling.
+  /// Appends an element, and grows by one place instead of doubling while there are fewer than `limit`.
   ///
   /// This is for the short arrays of which a fleet has one for each group or replica, where unused places add up.
   @inlinable

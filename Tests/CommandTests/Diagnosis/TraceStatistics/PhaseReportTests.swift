@@ -85,7 +85,7 @@ struct PhaseReportTests {
     #expect(outcome.output.contains("\nNO FAULT  "), "\(outcome)")
   }
 
-  /// While n2 boots, its peers log "rabbit on node rabbit@n2 up", and "down" a millisecond later. It is up at 13:53:52.
+  /// While n2 boots, its peers log "rabbit on node rabbit@n2 up" and then "down"; it is really up at 13:53:52.
   @Test(arguments: [("13:53:4[89]|13:53:5", "DEGRADED"), ("13:53:5[4-9]", "NO FAULT")])
   func aMonitorThatLosesAPeerAtOnceIsNotReportingAnOldRequest(end: String, state: String) throws {
     let outcome = try Sandbox().run(
