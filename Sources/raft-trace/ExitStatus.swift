@@ -30,7 +30,7 @@ enum ExitStatus: Int32 {
 
   init(_ error: OutputError) {
     switch error {
-    case .isInput, .isLog, .isInInputFolder, .isForeign: self = .usage
+    case .isInput, .isLog, .isInInputFolder, .isForeign, .isChanged: self = .usage
     case .failed: self = .cannotWrite
     case .closedPipe: self = .closedPipe
     }

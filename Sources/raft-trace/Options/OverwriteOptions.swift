@@ -5,7 +5,7 @@ import TraceFormat
 struct OverwriteOptions: ParsableArguments {
   @Flag(
     help:
-      "Replace the output file even if raft-trace did not write it. An input is never replaced."
+      "Replace the output file even if it was edited, or raft-trace did not write it. An input is never replaced."
   )
   var force = false
 
@@ -30,7 +30,7 @@ struct PlannedOutput {
       else {
         return true
       }
-      return ExistingFile(at: file) != .earlierOutput
+      return ExistingFile(at: file)?.isOutput != true
     }
     guard others.count < files.count else { return files }
     return others.contains { ExistingFile(at: InputPath.file(holding: $0)) == .log } ? others : files

@@ -228,7 +228,9 @@ struct Minimize: Subcommand {
         report = again
       }
     }
-    trace.isMinimized = source.files.indices.allSatisfy { source.producer(of: $0) == ResultTrace.producer }
+    trace.isMinimized = source.files.indices.allSatisfy {
+      source.producer(of: $0)?.hasPrefix(ResultTrace.producer) == true
+    }
     return (trace, report)
   }
 

@@ -192,7 +192,7 @@ struct Render: Subcommand {
   private func suggestOutputOption() {
     guard chosenOutput == nil, input.files.count > 1, let path = input.files.last else { return }
     // Markdown, Mermaid and DOT can also be inputs.
-    let mayBeInput = Platform.status(of: path) != nil && ExistingFile(at: path) != .earlierOutput
+    let mayBeInput = Platform.status(of: path) != nil && ExistingFile(at: path)?.isOutput != true
     guard PictureFile(path: path) != nil, !mayBeInput else { return }
     let name = ReadingError.escape(path)
     Console.say("raft-trace: \(name) is treated as an input; to write the diagram there, use '-o \(name)'")

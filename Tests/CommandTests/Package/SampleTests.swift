@@ -92,7 +92,7 @@ struct SampleTests {
       #expect(made == kept, "\(command)")
     }
     let isModelled = try Samples.traces(of: name).filter { file in
-      try file.hasSuffix(".ndjson") && PackageFile.text(file).contains(#""producer":"raft-trace explore""#)
+      try file.hasSuffix(".ndjson") && PackageFile.text(file).contains(#""producer":"raft-trace explore,"#)
     }
     #expect(commands.count == isModelled.count)
   }
@@ -119,7 +119,7 @@ struct SampleTests {
     }
     let isMinimized = try Samples.traces(of: name).filter { file in
       try file.hasSuffix(".ndjson")
-        && PackageFile.text(file).contains(#""producer":"raft-trace minimize""#)
+        && PackageFile.text(file).contains(#""producer":"raft-trace minimize,"#)
     }
     #expect(made == isMinimized.count)
   }

@@ -185,6 +185,11 @@ package enum Platform {
     }
   }
 
+  /// Moves the position of a regular file's descriptor.
+  package static func seek(_ descriptor: CInt, to offset: Int) throws(Failure) {
+    if lseek(descriptor, off_t(offset), SEEK_SET) < 0 { throw .latest }
+  }
+
   /// Waits until a file's data are on stable storage, if its file system supports that.
   package static func synchronize(_ descriptor: CInt) throws(Failure) {
     if fsync(descriptor) != 0, errno != EINVAL, errno != ENOTSUP { throw .latest }

@@ -1,7 +1,9 @@
-/// What a file that an output would replace appears to be, judging by its name and its first and last bytes.
+/// What a file that an output would replace appears to be, judging by its name and its content.
 package enum ExistingFile {
-  /// An output of raft-trace, which can be written again.
+  /// An unchanged output of raft-trace, which can be written again.
   case earlierOutput
+  /// A file that names raft-trace as its writer, but has no checksum that shows it unchanged.
+  case changedOutput
   /// A log or a trace of a server, or a file that may contain one. It may be the only copy.
   case log
   case other
@@ -9,14 +11,17 @@ package enum ExistingFile {
   /// Examines a regular file; nil for anything else.
   package init?(at path: String) {
     guard let file = FileEnds(at: path) else { return nil }
-    if OutputStamp.isOn(file) || UnstampedOutput.matches(file) {
-      self = .earlierOutput
+    if file.namesRaftTrace {
+      self = file.matchesStamp ? .earlierOutput : .changedOutput
     } else if Self.isLogName(path) || Self.mayHoldLog(file.head) {
       self = .log
     } else {
       self = .other
     }
   }
+
+  /// Whether raft-trace is named as the file's writer.
+  package var isOutput: Bool { self == .earlierOutput || self == .changedOutput }
 
   /// How pictures and diagrams begin, which may be binary or have the words of Raft without being logs.
   private static let pictureStarts: [[UInt8]] =

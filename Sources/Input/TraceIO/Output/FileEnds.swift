@@ -1,43 +1,42 @@
 /// The first and the last bytes of a regular file, which show what wrote it.
 struct FileEnds {
   private static let headLength = 1 << 16
-  private static let tailLength = 256
+  static let tailLength = 256
 
+  private let path: String
+  private let length: Int
   /// Both are empty if the file cannot be read.
   private(set) var head: [UInt8] = []
   private var tail: [UInt8] = []
-  /// Whether `head` is the whole file.
-  let isWhole: Bool
 
   /// Nil for anything but a regular file.
   init?(at path: String) {
     guard let status = Platform.status(of: path), status.kind == .regular else { return nil }
-    let length = Int(status.length)
-    isWhole = length <= Self.headLength
+    self.path = path
+    length = Int(status.length)
     guard let descriptor = try? Platform.openForReading(path) else { return }
     defer { try? Platform.close(descriptor) }
     head = Self.read(descriptor, at: 0, count: Self.headLength)
     tail = Self.read(descriptor, at: max(length - Self.tailLength, 0), count: Self.tailLength)
   }
 
-  /// The head as text.
-  var opening: String { Self.text(head[...]) }
+  var namesRaftTrace: Bool { [head, tail].contains(where: OutputStamp.isNamed) }
 
-  /// The tail as text, without the final line break.
-  var ending: String {
-    let text = Self.text(tail[...])
-    return text.hasSuffix("\n") ? String(text.dropLast()) : text
+  /// Whether a stamp at either end has the checksum of the file, which this reads whole.
+  var matchesStamp: Bool {
+    let inHead = head.firstRange(of: OutputStamp.label.utf8)?.upperBound
+    let inTail = tail.endOfLast(OutputStamp.label).map { length - tail.count + $0 }
+    return [inHead, inTail].compactMap(\.self).contains(where: hasChecksum(at:))
   }
 
-  /// The lines of the head that are complete and not empty.
-  var lines: [String] {
-    let all = head.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    return (isWhole ? all[...] : all.dropLast()).map(Self.text).filter { !$0.isEmpty }
-  }
-
-  /// Drops carriage returns, which Git may add when it checks a file out.
-  private static func text(_ bytes: ArraySlice<UInt8>) -> String {
-    String(decoding: bytes.filter { $0 != UInt8(ascii: "\r") }, as: UTF8.self)
+  private func hasChecksum(at offset: Int) -> Bool {
+    guard let descriptor = try? Platform.openForReading(path) else { return false }
+    defer { try? Platform.close(descriptor) }
+    var checksum = Checksum(omitting: OutputStamp.omittedBytes(at: offset, in: head))
+    while case let part = Self.read(descriptor, at: checksum.length, count: Self.headLength), !part.isEmpty {
+      checksum.add(part)
+    }
+    return checksum.digits == Self.read(descriptor, at: offset, count: Checksum.digitCount)
   }
 
   private static func read(_ descriptor: CInt, at offset: Int, count: Int) -> [UInt8] {

@@ -10,6 +10,8 @@ package enum OutputError: Error, Equatable {
   case isInInputFolder(path: String, folder: String)
   /// The output exists and has no stamp of raft-trace, so it may be a recording, as after `-o *.csv`.
   case isForeign(path: String)
+  /// The output exists and names raft-trace as its writer, but may hold a user's edits.
+  case isChanged(path: String)
   case failed(path: String, reason: String)
   /// The process that read the output has ended.
   case closedPipe
@@ -34,6 +36,8 @@ extension OutputError: CustomStringConvertible {
       "\(ReadingError.escape(path)) is in the input directory \(ReadingError.escape(folder)); \(hint); \(advice), or pass --force to replace it"
     case .isForeign(let path):
       "\(ReadingError.escape(path)) exists and was not written by raft-trace, or is from a release that did not stamp it; \(advice), or pass --force to replace it"
+    case .isChanged(let path):
+      "\(ReadingError.escape(path)) may have been edited: it has no checksum of raft-trace that matches its content; \(advice), or pass --force to replace it"
     case .failed(let path, let reason): "\(ReadingError.escape(path)): cannot be written: \(reason)"
     case .closedPipe: "the output pipe was closed by its reader"
     }

@@ -8,6 +8,8 @@ package final class OutputFile {
   private var ownsDescriptor = false
   /// The temporary file and the path that it replaces; nil if the output is written directly.
   private var staging: (file: TemporaryFile, target: String)?
+  /// The checksum of a file that is written in parts; it omits bytes once a part has had the stamp.
+  private var checksum = Checksum()
 
   /// Starts the output; `-` is standard output.
   package init(_ path: String, protecting inputs: ProtectedFiles) throws(OutputError) {
@@ -39,7 +41,21 @@ package final class OutputFile {
   /// Whether the bytes reach their reader as they are written, so that they cannot be taken back.
   package var isStream: Bool { staging == nil }
 
-  package func write(_ bytes: [UInt8]) throws(OutputError) {
+  /// Writes the next part of a trace.
+  ///
+  /// A stream gets no checksum, because its header has left before the checksum is known.
+  package func write(_ bytes: consuming [UInt8]) throws(OutputError) {
+    guard !isStream else { return try writeUnchanged(bytes) }
+    let lacksStamp = checksum.omitted.isEmpty
+    if lacksStamp, let offset = OutputStamp.reserve(inTrace: &bytes, isFirst: checksum.length == 0) {
+      let start = checksum.length + offset
+      checksum.omitted = start..<start + Checksum.digitCount
+    }
+    checksum.add(bytes)
+    try writeUnchanged(bytes)
+  }
+
+  private func writeUnchanged(_ bytes: [UInt8]) throws(OutputError) {
     try perform { () throws(Platform.Failure) in try Platform.write(bytes, to: descriptor) }
   }
 
@@ -47,6 +63,10 @@ package final class OutputFile {
   package func close() throws(OutputError) {
     guard ownsDescriptor else { return }
     try perform { () throws(Platform.Failure) in
+      if !checksum.omitted.isEmpty {
+        try Platform.seek(descriptor, to: checksum.omitted.lowerBound)
+        try Platform.write(checksum.digits, to: descriptor)
+      }
       if staging != nil { try Platform.synchronize(descriptor) }
       ownsDescriptor = false
       try Platform.close(descriptor)
@@ -60,7 +80,7 @@ package final class OutputFile {
     try perform { () throws(Platform.Failure) in try Platform.move(staging.file.path, to: staging.target) }
   }
 
-  /// Writes whole files, and stamps those that are pictures or pages.
+  /// Writes whole files, each with its stamp.
   ///
   /// No old file is replaced before all new ones are on disk.
   package static func write(
@@ -69,7 +89,7 @@ package final class OutputFile {
     var outputs: [OutputFile] = []
     for (path, bytes) in files {
       let output = try OutputFile(path, protecting: inputs)
-      try output.write(OutputStamp.added(to: bytes))
+      try output.writeUnchanged(OutputStamp.added(to: bytes))
       try output.close()
       outputs.append(output)
     }

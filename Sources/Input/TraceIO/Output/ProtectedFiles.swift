@@ -1,7 +1,7 @@
 /// The files that a command must not replace, recognized by identity and not by name.
 ///
 /// An input is always protected. Any other file with content is protected unless the user forces the command or the file
-/// is an earlier output (see `OutputStamp`), because `--line` or a mapping can make an input of any text.
+/// is an unchanged output (see `OutputStamp`), because `--line` or a mapping can make an input of any text.
 package struct ProtectedFiles {
   private let isForced: Bool
   private var inputs: [Platform.Status.Identity: String] = [:]
@@ -34,6 +34,7 @@ package struct ProtectedFiles {
     guard !isForced, !OutputFile.isRedirection(path) else { return }
     switch ExistingFile(at: path) {
     case .earlierOutput, nil: return
+    case .changedOutput: throw .isChanged(path: path)
     case .log: throw .isLog(path: path)
     case .other:
       if let folder = inputFolder(above: path) { throw .isInInputFolder(path: path, folder: folder) }

@@ -16,7 +16,7 @@ extension SequenceDiagram {
   }
 
   /// The same with a final comment, by which `render` knows that it may replace the file.
-  package func signedMermaid() -> String { mermaid() + MermaidFile.signature + "\n" }
+  package func signedMermaid() -> String { mermaid() + OutputStamp.ofMermaid + "\n" }
 
   /// The signed text in a fenced block, which GitHub and GitLab draw.
   package func markdown() -> String {

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("No command loses data", .long, .serialized)
 struct OutputFileTests {
-  private static let oldOutput = #"{"schema":"raft-trace/old"}"#
+  private static let oldOutput = "written by raft-trace, checksum 7dbbd279"
 
   /// A folder `logs` with logs that violate ElectionSafety, links to them, and an older output.
   private func sandbox() throws -> Sandbox {

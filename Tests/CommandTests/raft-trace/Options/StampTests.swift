@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Every output has a stamp, and only outputs are replaced")
+@Suite("Every output has a stamp, and only unchanged outputs are replaced")
 struct StampTests {
   /// A command, without the name of the file that it writes.
   struct Output: CustomTestStringConvertible {
@@ -110,7 +110,7 @@ struct StampTests {
   }
 
   @Test(arguments: TestScale.sample(outputs))
-  func `An output names raft-trace, and replaces an empty file, itself and a released output`(output: Output)
+  func `An output names raft-trace, and replaces an empty file, itself and another output`(output: Output)
     throws
   {
     let sandbox = try Sandbox()
@@ -118,13 +118,57 @@ struct StampTests {
     try #require([0, 1].contains(first.status), "\(first.errors)")
     let bytes = try sandbox.bytes(of: output.file)
     #expect(String(decoding: bytes, as: UTF8.self).contains("raft-trace"))
-    let overReleased = "cat \(Self.released)/minimized.ndjson > \(output.file); \(output.command)"
-    for command in [output.command, overReleased] {
+    let overOther = "raft-trace simulate --steps 1 -o \(output.file); \(output.command)"
+    for command in [output.command, overOther] {
       let outcome = try sandbox.run(command)
       #expect(outcome.status == first.status, "\(command): \(outcome.errors)")
       #expect(try sandbox.bytes(of: output.file) == bytes, "\(command)")
     }
     try Self.requireReplacement(of: output.file, in: sandbox)
+  }
+
+  @Test(arguments: TestScale.sample(outputs))
+  func `An output with one changed or added byte is replaced only with --force`(output: Output) throws {
+    let sandbox = try Sandbox()
+    let first = try sandbox.run("mkdir excerpts; \(output.command); cp \(output.file) fresh")
+    try #require(first.status == 0, "\(first.errors)")
+    let fresh = try sandbox.bytes(of: "fresh")
+    let middle = fresh.count / 2
+    let other = fresh[middle] == UInt8(ascii: "x") ? "y" : "x"
+    let edits = [
+      "head -c \(middle) fresh; printf \(other); tail -c +\(middle + 2) fresh",
+      "cat fresh; echo",
+    ]
+    for edit in edits {
+      _ = try sandbox.run("(\(edit)) > edited")
+      try Self.requireRefusal(by: output, of: "edited", in: sandbox)
+    }
+    _ = try sandbox.run("\(output.command) --force")
+    #expect(try sandbox.bytes(of: output.file) == fresh)
+  }
+
+  @Test(.long, arguments: ["native", "shiviz", "perfetto", "itf", "tlc-json"])
+  func `The checksum of a trace that is written in parts covers its middle`(format: String) throws {
+    let sandbox = try Sandbox()
+    let creation = try sandbox.run(
+      "raft-trace simulate --steps 6000 -o long && raft-trace convert long --output-format \(format) -o x")
+    try #require(creation.status == 0, "\(creation.errors)")
+    let length = try sandbox.bytes(of: "x").count
+    try #require(length > 1 << 20)
+    _ = try sandbox.run("(head -c \(length / 2) x; printf '~'; tail -c +\(length / 2 + 2) x) > edited")
+    try Self.requireRefusal(by: Output("simulate --steps 1 -o", "y"), of: "edited", in: sandbox)
+    for file in ["long", "x"] { try Self.requireReplacement(of: file, in: sandbox) }
+  }
+
+  @Test func `An edited output in the input folder needs --force, and is no input`() throws {
+    let sandbox = try Sandbox()
+    let command = "raft-trace convert logs -o logs/all.ndjson"
+    _ = try sandbox.run("mkdir logs; cp samples/etcd-two-leaders/*.log logs; \(command)")
+    let fresh = try sandbox.text(of: "logs/all.ndjson")
+    #expect(try sandbox.run("echo '# mine' >> logs/all.ndjson; \(command)").status == 64)
+    #expect(try sandbox.text(of: "logs/all.ndjson") == fresh + "# mine\n")
+    #expect(try sandbox.run("\(command) --force").status == 0)
+    #expect(try sandbox.text(of: "logs/all.ndjson") == fresh)
   }
 
   @Test(arguments: TestScale.sample(documents))
@@ -141,14 +185,11 @@ struct StampTests {
     }
 
   @Test(arguments: TestScale.sample(releasedOutputs, quick: 2))
-  func `An output of a release is replaced, unless it is a PNG or PDF file`(name: String) throws {
+  func `An output of a release without checksums is replaced only with --force`(name: String) throws {
     let sandbox = try Sandbox()
     try #require(try sandbox.run("gzip -dcf \(Self.released)/\(name) > old").status == 0)
-    if name.hasSuffix(".png.gz") || name.hasSuffix(".pdf.gz") {
-      try Self.requireRefusal(by: Self.outputs[0], of: "old", in: sandbox)
-    } else {
-      try Self.requireReplacement(of: "old", in: sandbox)
-    }
+    try Self.requireRefusal(by: Self.outputs[0], of: "old", in: sandbox)
+    #expect(try sandbox.run("raft-trace simulate --steps 1 --force -o old").status == 0)
   }
 
   @Test(arguments: TestScale.sample(["svg", "dot", "md"]))
@@ -162,18 +203,21 @@ struct StampTests {
   @Test func `The stamp of a PNG file is a valid chunk after the header`() throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace render \(Self.trace) -o x.png")
-    let chunk: [UInt8] = [0, 0, 0, 19] + Array("tEXtSoftware\0raft-trace".utf8) + [0xc0, 0x0a, 0xc6, 0x39]
     let bytes = try sandbox.bytes(of: "x.png")
     #expect(bytes.dropFirst(12).starts(with: "IHDR".utf8))
-    #expect(bytes.dropFirst(33).starts(with: chunk))
+    #expect(bytes.dropFirst(33).starts(with: [0, 0, 0, 38] + "tEXtSoftware\0raft-trace, checksum ".utf8))
+    // gzip's trailer begins with the same CRC, with the least significant byte first.
+    _ = try sandbox.run("tail -c +38 x.png | head -c 42 | gzip | tail -c 8 | head -c 4 > crc")
+    #expect(try Array(bytes[79..<83]) == sandbox.bytes(of: "crc").reversed())
   }
 
   @Test func `The stamp of a PDF file leaves its table of objects in place`() throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace render \(Self.trace) -o x.pdf")
     let bytes = try sandbox.bytes(of: "x.pdf")
-    let ending = String(decoding: bytes.suffix(60), as: UTF8.self)
-    let trailer = try #require(ending.firstMatch(of: /\n%written by raft-trace\nstartxref\n(\d+)\n%%EOF\n$/))
+    let ending = String(decoding: bytes.suffix(80), as: UTF8.self)
+    let trailer = try #require(
+      ending.firstMatch(of: /\n%written by raft-trace, checksum [0-9a-f]{8}\nstartxref\n(\d+)\n%%EOF\n$/))
     let offset = try #require(Int(trailer.1))
     // From version 1.18 on, cairo writes the table as an object.
     let table = String(decoding: bytes.dropFirst(offset).prefix(20), as: UTF8.self)

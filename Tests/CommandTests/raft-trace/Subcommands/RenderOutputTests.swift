@@ -26,10 +26,12 @@ struct RenderOutputTests {
   }
 
   @Test(arguments: TestScale.sample(["ddd2453", "4988ad6e", "bfdabb8e", "e6ed84f4", "818a40e2", "30d543e9"]))
-  func aDiagramOfAnEarlierReleaseIsReplaced(commit: String) throws {
-    let outcome = try Sandbox().run(
-      "cat Tests/Fixtures/Released/diagram-\(commit).mmd > x.mmd && \(Self.render) -o x.mmd")
-    #expect(outcome.status == 0, "\(outcome.errors)")
+  func aDiagramOfAnEarlierReleaseNeedsForce(commit: String) throws {
+    let sandbox = try Sandbox()
+    let command = "\(Self.render) -o x.mmd"
+    #expect(
+      try sandbox.run("cat Tests/Fixtures/Released/diagram-\(commit).mmd > x.mmd; \(command)").status == 64)
+    #expect(try sandbox.run("\(command) --force && \(command)").status == 0)
   }
 
   @Test(

@@ -181,9 +181,10 @@ enum TermExplanations {
       ], source: ManualPage.diagnosis),
     Explanation(
       name: "stamp",
-      sentence: "the name raft-trace in a file that a command wrote, which allows a command to replace it",
+      sentence: "the name raft-trace and a checksum in an output, which allow a command to replace it",
       paragraphs: [
-        "A file without a stamp is replaced only with --force. The name counts only in the place below, so a file that mentions raft-trace or contains one of its diagrams is protected.",
+        "A file is replaced without --force only if its stamp has the checksum of its content. So an output that you edited is protected, and so is a document that contains one. Other line endings are no edit.",
+        "What convert and simulate write to standard output or a pipe has no checksum.",
         "An empty file needs --force only if it is named like a log or lies below an input folder.",
         "PNG: the text chunk Software, directly after the header.",
         "PDF: a comment before the last startxref.",
