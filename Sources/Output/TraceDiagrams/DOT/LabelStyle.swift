@@ -8,8 +8,11 @@ struct LabelStyle: Equatable {
   static let bold = LabelStyle(isBold: true)
   static let faint = LabelStyle(colour: Palette.darkGrey)
 
+  /// One name, because Graphviz 14 measures a list of fonts as Times; its SVG adds a generic family.
+  static let font = "Helvetica"
+
   /// The attributes that make the default style that of a graph, node or edge.
-  static let attributes = "fontname=\"Helvetica,Arial,sans-serif\", fontsize=9, fontcolor=\"\(Palette.text)\""
+  static let attributes = "fontname=\(font), fontsize=9, fontcolor=\"\(Palette.text)\""
 
   var lineHeight: Int { size * 4 / 3 + 1 }
 

@@ -3,7 +3,7 @@ extension PictureHeading {
 
   /// A graph of rounded boxes below this heading.
   func graph(of statements: [String], rule: String? = nil, notes: [String]) -> String {
-    let font = "fontname=\"Helvetica,Arial,sans-serif\", fontsize=12, fontcolor=\"\(Palette.text)\""
+    let font = "fontname=\(LabelStyle.font), fontsize=12, fontcolor=\"\(Palette.text)\""
     let settings = [
       "graph [\(font), bgcolor=\"\(Palette.background)\", labelloc=t, labeljust=l, ranksep=0.25, pad=0.2]",
       "node [\(font), shape=box, style=rounded, color=\"\(Palette.grey)\", margin=0.06]",

@@ -34,9 +34,9 @@ public struct StateSpaceDOT<System: TransitionSystem> {
 
   private static var style: String {
     """
-    graph [rankdir=TB, nodesep=0.3, ranksep=0.5, fontname="Helvetica,Arial,sans-serif", pad=0.2, bgcolor="\(Palette.white)"];
-      node [shape=box, fontname="Helvetica,Arial,sans-serif", fontsize=10, margin="0.08,0.05", color="\(Palette.text)"];
-      edge [fontname="Helvetica,Arial,sans-serif", fontsize=9, arrowsize=0.7, color="\(Palette.text)"];
+    graph [rankdir=TB, nodesep=0.3, ranksep=0.5, fontname=\(LabelStyle.font), pad=0.2, bgcolor="\(Palette.white)"];
+      node [shape=box, fontname=\(LabelStyle.font), fontsize=10, margin="0.08,0.05", color="\(Palette.text)"];
+      edge [fontname=\(LabelStyle.font), fontsize=9, arrowsize=0.7, color="\(Palette.text)"];
     """
   }
 
