@@ -16,6 +16,8 @@ package struct SARIFRun: Sendable {
 
   /// GitHub rejects a run with more results.
   private static let resultMaximum = 25_000
+  /// GitHub allows no more characters in a rule's description.
+  private static let descriptionMaximum = 1024
 
   var rules: [Rule]
   var results: [SARIFResult]
@@ -54,11 +56,19 @@ package struct SARIFRun: Sendable {
     driver.member("version", version)
     driver.objects("rules", rules) { element, rule in
       element.member("id", rule.id)
-      element.object("shortDescription") { $0.member("text", rule.summary) }
-      element.object("fullDescription") { $0.member("text", rule.why) }
-      // GitHub requires this text, and shows it beside each alert.
+      element.object("shortDescription") { $0.member("text", Self.description(rule.summary)) }
+      element.object("fullDescription") { $0.member("text", Self.description(rule.why)) }
+      // GitHub requires this text, shows it beside each alert, and does not limit its length.
       element.object("help") { $0.member("text", rule.why) }
     }
+  }
+
+  /// The text, or as many of its sentences as a description may hold.
+  private static func description(_ text: String) -> String {
+    guard text.unicodeScalars.count > descriptionMaximum else { return text }
+    let fitting = String(text.unicodeScalars.prefix(descriptionMaximum - 1))
+    guard let sentenceEnd = fitting.ranges(of: ". ").last else { return fitting + "…" }
+    return String(fitting[...sentenceEnd.lowerBound])
   }
 
   private func write(invocation: inout JSONWriter) {

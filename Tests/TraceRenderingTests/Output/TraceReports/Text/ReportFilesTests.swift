@@ -5,6 +5,8 @@ import Testing
 import TraceFormat
 import TraceRendering
 
+@testable import TraceReports
+
 #if canImport(FoundationXML)
   import FoundationXML
 #endif
@@ -37,6 +39,22 @@ struct ReportFilesTests {
     let text = ReportSARIF(fixture.report, context: fixture.context, version: "1.2.3").text
     try expectGolden(text, "report-\(name).sarif")
     _ = try JSONValue(text)
+  }
+
+  @Test(
+    "A SARIF description has at most 1,024 characters, and the help has the whole text",
+    arguments: [
+      (
+        String(repeating: "It has 14 or. ", count: 100),
+        String(repeating: "It has 14 or. ", count: 72) + "It has 14 or."
+      ),
+      (String(repeating: "x", count: 1025), String(repeating: "x", count: 1023) + "…"),
+      (String(repeating: "x", count: 1024), String(repeating: "x", count: 1024)),
+    ])
+  func sarifDescription(why: String, description: String) {
+    let run = SARIFRun(rules: [SARIFRun.Rule(id: "a", summary: "b", why: why)], results: [], wasRead: true)
+    let texts = run.document(version: "1").matches(of: /"text": "(.*)"/).map { String($0.1) }
+    #expect(texts == ["b", description, why])
   }
 
   @Test("A SARIF rule has the three texts that GitHub requires")
