@@ -1,6 +1,6 @@
 """Compiles each print of `raft-trace explain printing` into a small server, and checks what that server prints.
 
-A server in `servers` takes one state from each line of its input, so all languages go through the same runs.
+A server in `servers` takes one state from each line of its input, so all languages go through the same runs. In a command, | stands for a newline.
 """
 
 import json
@@ -170,6 +170,22 @@ def test_the_damage_follows_the_cause(page, record):
     text = " ".join(result.stdout.split())
     assert text.startswith("VIOLATES LogMatching – server 1 probably did not store the entries as its leader sent them "), text
     assert " Damage: Two different entries have index 1 and term 1. " in text
+
+
+def test_a_newline_in_a_command_stays_in_its_line(page, record):
+    states = [state._replace(log=tuple((term, f"{text}|and more") for term, text in state.log)) for state in CORRECT]
+    folder = record(states)
+    lines = (folder / "run.log").read_text().splitlines()
+    assert len(lines) == len(states)
+    assert "\\nand more" in lines[-1]
+    result = check(page, folder, "--fail-on", "step")
+    assert result.returncode == 0, result.stdout + result.stderr
+
+
+@pytest.mark.parametrize("record", ["Go"], indirect=True)
+def test_a_killed_server_prints_nothing(record):
+    folder = record([*CORRECT, COPY._replace(event="killed")])
+    assert len((folder / "run.log").read_text().splitlines()) == len(CORRECT)
 
 
 def test_other_prints_may_stay(page, record):

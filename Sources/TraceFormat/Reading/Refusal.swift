@@ -13,7 +13,12 @@ struct Refusal {
   /// Describes the first bytes of an input; `ownMappings` are the names of the user's mappings.
   init(_ prefix: [UInt8], ownMappings: [String]) {
     let lines = prefix.split(separator: UInt8(ascii: "\n")).filter { !$0.starts(with: "```".utf8) }
-    if let kind = ForeignInput(prefix, lines: lines) {
+    if ownMappings.isEmpty, let runner = CapturingRunner(reporting: lines) {
+      found = "the results of `\(runner.rawValue)` without any server's state"
+      advice =
+        "by default that command hides what a passing test prints, so run `\(runner.command) > run.log 2>&1`; "
+        + "if the servers print no states yet, add the print that `raft-trace explain printing` shows"
+    } else if let kind = ForeignInput(prefix, lines: lines) {
       found = kind.name
       advice = kind.advice ?? Self.giveLogs
     } else if !ownMappings.isEmpty {

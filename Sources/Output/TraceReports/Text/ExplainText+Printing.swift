@@ -3,7 +3,7 @@ import TraceFormat
 extension ExplainText {
   private static let printingRules = [
     "Call trace(\"step\") at the end of each handler of a request or a reply, after each timer, and after appending a client's command or applying entries.",
-    "Call it while you hold the server's lock, and before you send what the step produced. A killed server must print nothing.",
+    "Call it while you hold the server's lock, and before you send what the step produced. A killed server must print nothing; Go's print asks a method killed(), as in MIT's lab.",
     "Call trace(\"restart\") at each start, after loading the saved state.",
     "Rename the variables to yours, and keep the printed names. Print the role as a word. Your other prints may stay.",
     "If you compact the log, print the entries that remain. Add snapshotIndex and snapshotTerm, the index and the term of the last entry removed.",
@@ -26,6 +26,9 @@ extension ExplainText {
       page.blank()
       page.paragraph("Save the standard error of all servers in one file, and check it", .heading)
       page.code(["YOUR-TEST > run.log 2>&1", ShellCommand(StatePrint.command, files: ["run.log"]).line])
+      page.paragraph(
+        "These test runners hide a passing test's prints, unless you run them as shown", .heading)
+      page.code(CapturingRunner.allCases.map { "\($0.command) > run.log 2>&1" })
       page.blank()
       page.flow([
         TextSpan("Source", .heading), TextSpan("Documentation/Guides/CheckAnImplementation.md", .location),

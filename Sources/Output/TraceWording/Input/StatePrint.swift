@@ -3,7 +3,7 @@ package import TraceFormat
 /// The function that prints a server's state, as reports and `explain printing` show it.
 ///
 /// Each writes its line at once, so that threads do not mix their lines, and to standard error, which no buffer
-/// delays. Tests/Printing compiles and runs them.
+/// delays. None lets a newline in a command end the line. Tests/Printing compiles and runs them.
 package struct StatePrint {
   /// The name under which `explain` shows all of them.
   package static let topic = "printing"
@@ -19,7 +19,7 @@ package struct StatePrint {
   /// What else the code needs; nil if it needs nothing.
   package var requirement: String? {
     switch language {
-    case .go: "import \"log\"; if the log holds pointers, print a copy with their values"
+    case .go: "import fmt, log and strings; if the log holds pointers, print their values"
     case .python: "import sys"
     case .rust: "derive Debug for the role and the entries"
     case .java: "make the entry a record, or give it toString"
@@ -33,11 +33,15 @@ package struct StatePrint {
     case .go:
       #"""
       func (rf *Raft) trace(event string) {
+          if rf.killed() {
+              return
+          }
           roles := []string{
               Follower: "follower", Candidate: "candidate", Leader: "leader"}
+          entries := strings.ReplaceAll(fmt.Sprintf("%+v", rf.log), "\n", `\n`)
           log.Printf("node=%v event=%s term=%d role=%s vote=%v commit=%d "+
-              "applied=%d log=%+v", rf.me, event, rf.currentTerm, roles[rf.role],
-              rf.votedFor, rf.commitIndex, rf.lastApplied, rf.log)
+              "applied=%d log=%s", rf.me, event, rf.currentTerm, roles[rf.role],
+              rf.votedFor, rf.commitIndex, rf.lastApplied, entries)
       }
       """#
     case .python:
@@ -65,7 +69,7 @@ package struct StatePrint {
           System.err.println("node=" + id + " event=" + event
               + " term=" + currentTerm + " role=" + role + " vote=" + votedFor
               + " commit=" + commitIndex + " applied=" + lastApplied
-              + " log=" + log);
+              + " log=" + log.toString().replace("\n", "\\n"));
       }
       """#
     case .cpp:
@@ -79,7 +83,9 @@ package struct StatePrint {
              << " applied=" << lastApplied << " log=[";
         for (const auto& entry : log)
           line << "(" << entry.term << "," << std::quoted(entry.command) << "),";
-        std::cerr << line.str() + "]\n";
+        std::string text;
+        for (char c : line.str()) text += c == '\n' ? "\\n" : std::string(1, c);
+        std::cerr << text + "]\n";
       }
       """#
     case .javaScript:

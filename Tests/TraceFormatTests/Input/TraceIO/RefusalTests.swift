@@ -34,6 +34,31 @@ import Testing
     #expect(message.contains(expected) && !message.contains("--draft"), "\(message)")
   }
 
+  @Test(
+    "The results of a runner that hid the prints get the option that shows them",
+    arguments: [
+      ("collected 1 item\n\ntest_a.py .     [100%]\n\n=== 1 passed in 0.03s ===", "pytest -s"),
+      ("test_a.py::test_leader PASSED   [ 50%]\r\n", "pytest -s"),
+      (
+        "running 1 test\ntest leader ... ok\n\ntest result: ok. 1 passed; 0 failed",
+        "cargo test -- --nocapture"
+      ),
+      ("ok  \texample.com/raft\t0.012s", "go test -v"),
+      ("?   \texample.com/cmd\t[no test files]\nok  \texample.com/raft\t(cached)", "go test -v"),
+    ])
+  func hiddenPrints(text: String, command: String) {
+    let message = Self.refusal(Array(text.utf8))
+    #expect(message.contains("hides what a passing test prints, so run `\(command)"), "\(message)")
+  }
+
+  @Test(
+    "A runner that hid nothing gets only the advice to print",
+    arguments: ["PASS\nok  \texample.com/raft\t0.012s", "test_a.py .\n\n=== 1 passed in 0.03s ==="])
+  func shownPrints(text: String) {
+    let message = Self.refusal(Array(text.utf8))
+    #expect(message.contains("if the program is your own, add the print"), "\(message)")
+  }
+
   @Test("For a log without Raft's words, a draft is only the second suggestion, and has a condition")
   func otherWords() {
     let message = Self.refusal(Array("2031-03-22 18:05:01 INFO listening on port 80".utf8))
