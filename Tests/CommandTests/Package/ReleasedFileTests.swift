@@ -23,11 +23,15 @@ struct ReleasedFileTests {
       ("minimized-messages-9", "minimized-messages-9.ndjson"),
       ("minimized-printed-9", "minimized-printed-9.ndjson"),
       ("converted-printed-30d543e9", "converted-printed-30d543e9.ndjson"),
+      ("converted-printed-c6d08cd8", "converted-printed-c6d08cd8.ndjson"),
+      ("converted-logs-c6d08cd8", "converted-logs-c6d08cd8.ndjson"),
+      ("minimized-c6d08cd8", "minimized-c6d08cd8.ndjson"),
       ("converted-export", "converted-export.ndjson"), ("converted-test", "converted-test.ndjson"),
       ("converted-server-logs", "converted-server-logs.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
       ("drafted-818a40e2", "--mapping drafted-818a40e2.yaml ../../../Documentation/Mappings/n[123].log"),
       ("drafted-30d543e9", "--mapping drafted-30d543e9.yaml ../../../Documentation/Mappings/n[123].log"),
+      ("drafted-c6d08cd8", "--mapping drafted-c6d08cd8.yaml ../../../Documentation/Mappings/n[123].log"),
     ])
   func sameVerdict(name: String, arguments: String) throws {
     let outcome = try Sandbox().run(

@@ -25,7 +25,10 @@ struct RenderOutputTests {
     #expect(try sandbox.run("\(command) --force && \(command)").status == 0)
   }
 
-  @Test(arguments: TestScale.sample(["ddd2453", "4988ad6e", "bfdabb8e", "e6ed84f4", "818a40e2", "30d543e9"]))
+  @Test(
+    arguments: TestScale.sample([
+      "ddd2453", "4988ad6e", "bfdabb8e", "e6ed84f4", "818a40e2", "30d543e9", "c6d08cd8",
+    ]))
   func aDiagramOfAnEarlierReleaseNeedsForce(commit: String) throws {
     let sandbox = try Sandbox()
     let command = "\(Self.render) -o x.mmd"
