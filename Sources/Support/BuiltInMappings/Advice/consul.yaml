@@ -25,7 +25,7 @@ advice:
         destructive: true
         requires: quorumWithoutSubject
       - &recover
-        step: To recover from an intact server or else from a snapshot, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage or https://developer.hashicorp.com/consul/docs/manage/disaster-recovery/backup-restore
+        step: To recover from the intact servers, stop all, and list only the intact ones in their raft/peers.json. Only if none is intact, restore an existing snapshot into a new cluster, which loses the later writes. For the rest, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage or https://developer.hashicorp.com/consul/docs/manage/disaster-recovery/backup-restore
         destructive: true
         requires: quorumLost
 
@@ -77,7 +77,7 @@ advice:
           - Choose the side to keep, which must have a quorum without the other. Stop all servers of the other side.
       - step: On each stopped server, move the contents of DATA_DIR away. Raft cannot merge two logs, so none of them may rejoin with its data.
         requires: dataIsSaved
-      - step: To remove the stopped servers and add them again without data, follow https://developer.hashicorp.com/consul/commands/operator/raft and then https://developer.hashicorp.com/consul/commands/join
+      - step: To add the stopped servers again, run `consul operator raft remove-peer -id=ID` on the kept side for each that it still lists. Then start one at a time without data, and run `consul join HOST` on it with a kept server. Remove no server of the kept side. For the rest, follow https://developer.hashicorp.com/consul/commands/operator/raft and then https://developer.hashicorp.com/consul/commands/join
         destructive: true
         requires: dataIsSaved
 
@@ -91,7 +91,7 @@ advice:
           - Stop all servers.
       - step: On each server, move the contents of DATA_DIR away. Take the latest old data, which is the first copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
         requires: dataIsSaved
-      - step: To recover from that server alone and add the others without data, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
+      - step: To recover from that server alone, list only it in its raft/peers.json, and start it. Restore no snapshot. When it leads, join the others without data, one at a time. For the rest, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
         destructive: true
         requires: dataIsSaved
 
@@ -155,10 +155,10 @@ advice:
     repair:
       - step: Start {subject} at that address, and run `consul join HOST` on it.
         requires: subjectNotRunning
-      - step: To remove it if it is not wanted, follow https://developer.hashicorp.com/consul/commands/operator/raft
+      - step: To remove it if it is not wanted, run `consul operator raft remove-peer -id=ID` for it alone. Write no peers.json. For the rest, follow https://developer.hashicorp.com/consul/commands/operator/raft
         destructive: true
         requires: quorumWithoutSubject
-      - step: To recover without it, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
+      - step: To recover without it, stop all servers, and list only those that have data in their raft/peers.json. Keep their data, and restore no snapshot. For the rest, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
         destructive: true
         requires: quorumLost
 

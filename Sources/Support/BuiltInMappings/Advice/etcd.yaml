@@ -30,7 +30,7 @@ advice:
     source: https://etcd.io/docs/v3.6/op-guide/data_corruption/
     confirm: Take the revision from `etcdctl endpoint status -w json`, and run `etcdctl endpoint hashkv --cluster --rev=REVISION -w json`. Hashes with the same compact_revision must be equal.
     repair:
-      - step: To replace the member that differs from the majority, follow https://etcd.io/docs/v3.6/op-guide/data_corruption/#replace-member
+      - step: To replace the member that differs from the majority, stop it, remove it, and add it again with an empty data directory. Do not restore the whole cluster. For the rest, follow https://etcd.io/docs/v3.6/op-guide/data_corruption/#replace-member
         destructive: true
         requires: quorumWithoutSubject
       - Then run `etcdctl alarm disarm`.
@@ -207,10 +207,10 @@ advice:
     repair:
       - step: Start {subject} with that URL, `--initial-cluster-state=existing` and the full `--initial-cluster`.
         requires: subjectNotRunning
-      - step: To remove it if it is not wanted, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#remove-a-member
+      - step: To remove it if it is not wanted, run `etcdctl member remove ID` for the member that has no name, and for no other. For the rest, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#remove-a-member
         destructive: true
         requires: quorumWithoutSubject
-      - step: To recover without it, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#restart-cluster-from-majority-failure
+      - step: To recover without it, stop all members, and start only the one with the latest data, once, with `--force-new-cluster`. Restore no snapshot, which would lose the later writes. Add the others as new members without data. For the rest, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#restart-cluster-from-majority-failure
         destructive: true
         requires: quorumLost
 

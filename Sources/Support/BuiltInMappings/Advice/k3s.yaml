@@ -27,26 +27,26 @@ advice:
     source: https://docs.k3s.io/advanced
     confirm: Install etcdctl. With the certificates of k3s, take the revision from `etcdctl endpoint status -w json`, and run `etcdctl endpoint hashkv --cluster --rev=REVISION -w json`. Hashes with the same compact_revision must be equal.
     repair:
-      - step: To replace the member that differs from the majority, follow https://github.com/k3s-io/k3s/discussions/9818 and then https://github.com/k3s-io/k3s/discussions/7070
+      - step: To replace the member that differs from the majority, stop k3s on it, run `k3s kubectl delete node NAME` on another server, move its db directory away, and start it with `--server URL` and without `--cluster-init`. Keep its address. For the rest, follow https://github.com/k3s-io/k3s/issues/10362
         destructive: true
         requires: quorumWithoutSubject
       - Then run `etcdctl alarm disarm`.
 
   EmptyDataDirectory:
-    source: https://docs.k3s.io/cli/etcd-snapshot
+    source: https://docs.k3s.io/datastore/ha-embedded
     confirm: Check with `findmnt -T /var/lib/rancher/k3s/server/db` that {subject} uses its original volume.
     repair:
       - &replace
-        step: To delete the node {subject} and join it again, follow https://github.com/k3s-io/k3s/discussions/9818 and then https://github.com/k3s-io/k3s/discussions/7070
+        step: To replace {subject}, stop k3s on it, run `k3s kubectl delete node NAME` on another server, move its db directory away, and start it with `--server URL` and without `--cluster-init`. Keep its address. For the rest, follow https://github.com/k3s-io/k3s/issues/10362
         destructive: true
         requires: quorumWithoutSubject
       - &restore
-        step: To restore all servers from a snapshot and lose the later writes, follow https://docs.k3s.io/cli/etcd-snapshot
+        step: To recover from an intact server, stop k3s on all, and run `k3s server --cluster-reset` on it without `--cluster-reset-restore-path` and `--server`. Add the path of a snapshot only if no server is intact, because that loses the later writes. Then start it, and join the others with `--server URL` and an empty db directory. For the rest, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: quorumLost
 
   DamagedData:
-    source: https://docs.k3s.io/cli/etcd-snapshot
+    source: https://docs.k3s.io/datastore/ha-embedded
     confirm: Check that the other members are healthy, with `curl 127.0.0.1:2381/health` on each server.
     repair:
       - *replace
@@ -104,7 +104,7 @@ advice:
         details:
           - On every server, run `systemctl stop k3s`.
           - Choose the side to keep, and take the server that led it.
-      - step: To reset the cluster to that server and join the others again, follow https://docs.k3s.io/cli/etcd-snapshot
+      - step: To reset the cluster to that server, run `k3s server --cluster-reset` on it without `--cluster-reset-restore-path` and `--server`. The guide's commands have that path, which would replace its data with a snapshot. Then start it, and join the others with `--server URL` and an empty db directory. For the rest, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: dataIsSaved
 
@@ -122,7 +122,7 @@ advice:
           - On every server, run `systemctl stop k3s`.
       - step: Take the server with the latest old data, from {reporter} or one whose original volume you can mount again. If it has followed the new leader since the first copy, put that copy back.
         requires: dataIsSaved
-      - step: To reset the cluster to that server and join the others again, follow https://docs.k3s.io/cli/etcd-snapshot
+      - step: To reset the cluster to that server, run `k3s server --cluster-reset` on it without `--cluster-reset-restore-path` and `--server`. The guide's commands have that path, which would replace its data with a snapshot. Then start it, and join the others with `--server URL` and an empty db directory. For the rest, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: dataIsSaved
 
@@ -168,7 +168,7 @@ advice:
     confirm: Read why the joining server does not start, with `journalctl -u k3s` on it.
     repair:
       - Open the TCP ports 2379 and 2380 between the servers, and restart k3s on {subject}.
-      - step: To reset the cluster to one member, follow https://docs.k3s.io/cli/etcd-snapshot
+      - step: To reset the cluster to the server with the latest data, stop k3s on all, and run `k3s server --cluster-reset` on it without `--cluster-reset-restore-path` and `--server`. The guide's commands have that path, which would replace its data with a snapshot. Then start it, and join the others with `--server URL` and an empty db directory. For the rest, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: quorumLost
 

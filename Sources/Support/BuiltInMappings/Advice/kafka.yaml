@@ -99,7 +99,7 @@ advice:
     source: https://kafka.apache.org/41/operations/hardware-and-os/
     confirm: On {subject}, check the segment in the message with `kafka-dump-log.sh --files FILE`. Look for an error or an invalid batch.
     repair:
-      - step: To replace the metadata log of {subject} if the file belongs to it, follow https://kafka.apache.org/41/operations/hardware-and-os/#replace-kraft-controller-disk
+      - step: To replace the metadata log of {subject} if the file belongs to it, wait until a majority of the controllers has no lag. Then format an empty metadata directory with the cluster's existing ID, without `--standalone` and `--initial-controllers`. Keep its other log directories. For the rest, follow https://kafka.apache.org/41/operations/hardware-and-os/#replace-kraft-controller-disk
         destructive: true
         requires: quorumWithoutSubject
   EmptyDataDirectory:
@@ -107,7 +107,7 @@ advice:
     confirm: On {subject}, check with `kafka-storage.sh info -c CONFIG` that its log directories are on the persistent volume.
     repair:
       - If the old volume exists, restart {subject} with it. If not, let it catch up.
-      - step: To replace the old directory ID of {subject} in a dynamic quorum, follow https://kafka.apache.org/41/operations/kraft/#controller-membership-changes
+      - step: To replace the old directory ID of {subject} in a dynamic quorum, first remove the controller with that ID, and add it again when it has caught up. Do not format it with `--standalone` or `--initial-controllers`. For the rest, follow https://kafka.apache.org/41/operations/kraft/#controller-membership-changes
         destructive: true
         requires: quorumWithoutSubject
 

@@ -26,7 +26,7 @@ advice:
     source: https://etcd.io/docs/v3.6/op-guide/data_corruption/
     confirm: With the certificates in /etc/kubernetes/pki/etcd, take the revision from `etcdctl endpoint status -w json`, and run `etcdctl endpoint hashkv --cluster --rev=REVISION -w json`. Hashes with the same compact_revision must be equal.
     repair:
-      - step: To replace the member that differs from the majority, follow https://etcd.io/docs/v3.6/op-guide/data_corruption/#replace-member
+      - step: To replace the member that differs from the majority, stop it by moving etcd.yaml out of /etc/kubernetes/manifests, remove it, and add it again with an empty data directory. Do not restore the whole cluster. For the rest, follow https://etcd.io/docs/v3.6/op-guide/data_corruption/#replace-member
         destructive: true
         requires: quorumWithoutSubject
       - Then run `etcdctl alarm disarm`.
@@ -126,7 +126,7 @@ advice:
       - step: Choose the side to keep. Among the backups of its members, FILE is the snapshot or member/snap/db with the highest revision in `etcdutl snapshot status`.
         requires: dataIsSaved
       - &restoreOptions Add `--bump-revision=1000000000 --mark-compacted` to the guide's command, and `--skip-hash-check` for a member/snap/db.
-      - step: To restore all members from FILE as one cluster, follow https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-updated-membership
+      - step: To restore all members from FILE as one cluster, run only the guide's `etcdutl snapshot restore` on each host, and put the result in place of /var/lib/etcd. Take no new snapshot in place of FILE, and leave out `--force-new-cluster`. Move the manifests back when all hosts are done. For the rest, follow https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-updated-membership
         destructive: true
         requires: dataIsSaved
 
@@ -146,7 +146,7 @@ advice:
       - step: FILE is member/snap/db in the first copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
         requires: dataIsSaved
       - *restoreOptions
-      - step: To restore all members from FILE as one cluster, follow https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-updated-membership
+      - step: To restore all members from FILE as one cluster, run only the guide's `etcdutl snapshot restore` on each host, and put the result in place of /var/lib/etcd. Take no new snapshot in place of FILE, and leave out `--force-new-cluster`. Move the manifests back when all hosts are done. For the rest, follow https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-updated-membership
         destructive: true
         requires: dataIsSaved
 
@@ -181,10 +181,10 @@ advice:
     confirm: Check with `crictl ps -a --name etcd` on the node that was joining whether its etcd has ever started.
     repair:
       - Correct what `journalctl -u kubelet` reports there, and open its port 2380.
-      - step: To remove it if it is not wanted, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#remove-a-member
+      - step: To remove it if it is not wanted, run `etcdctl member remove ID` for the member that has no name, and for no other. For the rest, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#remove-a-member
         destructive: true
         requires: quorumWithoutSubject
-      - step: To recover without it, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#restart-cluster-from-majority-failure
+      - step: To recover without it, stop all members, and start only the one with the latest data, once, with `--force-new-cluster`. Restore no snapshot, which would lose the later writes. Add the others as new members without data. For the rest, follow https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#restart-cluster-from-majority-failure
         destructive: true
         requires: quorumLost
 

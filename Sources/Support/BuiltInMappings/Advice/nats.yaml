@@ -112,7 +112,7 @@ advice:
     confirm: Run `curl HOST:8222/healthz` on each server. If {subject} reports ok, it has recovered by itself.
     repair:
       - &replace
-        step: To replace the replicas on {subject} if it stays unhealthy, follow https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration#evicting-a-peer
+        step: To replace {subject} if it stays unhealthy, stop it, remove it with `nats server cluster peer-remove NAME`, and start it with an empty `store_dir` and a new `server_name`. Do not reuse the old name. Its streams with one replica are lost. For the rest, follow https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration#evicting-a-peer
         destructive: true
         requires: quorumWithoutSubject
   EmptyDataDirectory:

@@ -102,10 +102,10 @@ advice:
     source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
     confirm: Run `ovsdb-tool check-cluster FILE` on each server. The others should pass.
     repair:
-      - step: To remove {subject} and join it as a new server, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
+      - step: To replace {subject}, stop it, and run `cluster/kick` for its old server ID on a healthy server. Create its new file with `ovsdb-tool join-cluster`, never with `create-cluster`. Leave out the manual recovery and `--force`. For the rest, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
         destructive: true
         requires: quorumWithoutSubject
-      - step: To rebuild the cluster, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#manual-cluster-recovery
+      - step: To rebuild the cluster, stop all servers, and convert the intact file that has the latest entries. Do not pick just any member, because the writes that its file lacks are lost. For the rest, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#manual-cluster-recovery
         destructive: true
         requires: quorumLost
   EmptyDataDirectory:
@@ -113,7 +113,7 @@ advice:
     confirm: Compare `ovsdb-tool db-sid FILE` on {subject} with the ID that a peer's `cluster/status` lists for its address.
     repair:
       - If the old database file exists, restart {subject} with it.
-      - step: To replace {subject} if that file is gone, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
+      - step: To replace {subject} if that file is gone, stop it, and run `cluster/kick` for its old server ID on a healthy server. Create its new file with `ovsdb-tool join-cluster`, never with `create-cluster`. Leave out the manual recovery and `--force`. For the rest, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
         destructive: true
         requires: quorumWithoutSubject
 

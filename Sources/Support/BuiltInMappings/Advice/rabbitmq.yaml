@@ -108,7 +108,7 @@ advice:
     source: https://www.rabbitmq.com/docs/clustering#resetting-nodes
     confirm: On another node, check with `rabbitmq-queues quorum_status QUEUE` that each queue has a leader without {subject}.
     repair:
-      - step: To replace {subject} with an empty node, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
+      - step: To replace {subject} with an empty node, stop it, and run `rabbitmqctl forget_cluster_node NODE` on another node. Then reset only the removed node, although the guide's example resets another, and join it again. Its classic queues are lost. For the rest, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
         destructive: true
         requires: quorumWithoutSubject
       - When it has joined again, run `rabbitmq-queues grow NODE all`.
@@ -117,7 +117,7 @@ advice:
     confirm: On {subject}, look for an older data directory with `ls -l DIR` (usually /var/lib/rabbitmq/mnesia). Each name has its own.
     repair:
       - If the old data exists, restart {subject} with it and its old name.
-      - step: To replace {subject} if its data is gone, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
+      - step: To replace {subject} if its data is gone, stop it, and run `rabbitmqctl forget_cluster_node NODE` on another node. Then reset only the removed node, although the guide's example resets another, and join it again. Its classic queues are lost. For the rest, follow https://www.rabbitmq.com/docs/clustering#removing-nodes and then https://www.rabbitmq.com/docs/clustering#resetting-nodes
         destructive: true
         requires: quorumWithoutSubject
       - When it has joined again, run `rabbitmq-queues grow NODE all`.

@@ -27,7 +27,7 @@ advice:
         destructive: true
         requires: quorumWithoutSubject
       - &recover
-        step: To recover from an intact server or else from a snapshot, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum or https://developer.hashicorp.com/vault/docs/sysadmin/snapshots/restore
+        step: To recover from an intact server, stop all, and list only that one in its raft/peers.json. Only if none is intact, restore an existing snapshot into a new cluster, which loses the later writes and needs the old unseal keys. For the rest, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum or https://developer.hashicorp.com/vault/docs/sysadmin/snapshots/restore
         destructive: true
         requires: quorumLost
 
@@ -124,7 +124,7 @@ advice:
           - Choose the side to keep, which must have a quorum without the other. Stop all servers of the other side.
       - step: On each stopped server, move the contents of DATA_DIR away. Raft cannot merge two logs, so none of them may rejoin with its data.
         requires: dataIsSaved
-      - step: To remove the stopped servers and join and unseal them again without data, follow https://developer.hashicorp.com/vault/docs/commands/operator/raft
+      - step: To add the stopped servers again, run `vault operator raft remove-peer ID` on the kept side for each that it still lists. Then start each without data, join it to the active server, and unseal it. Do not initialize it, and restore no snapshot. For the rest, follow https://developer.hashicorp.com/vault/docs/commands/operator/raft
         destructive: true
         requires: dataIsSaved
 
@@ -138,7 +138,7 @@ advice:
           - Stop all servers.
       - step: On each server, move the contents of DATA_DIR away. Take the latest old data, which is the first copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
         requires: dataIsSaved
-      - step: To recover from that server alone and add the others without data, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+      - step: To recover from that server alone, list only it in its raft/peers.json, start it, and unseal it with the old keys. Then join the others without data, and do not initialize them. For the rest, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
         destructive: true
         requires: dataIsSaved
 
@@ -204,10 +204,10 @@ advice:
     confirm: Check whether {subject} runs and is unsealed, with `vault status -address=URL`.
     repair:
       - Start and unseal {subject}, and open its port 8201.
-      - step: To remove it if it is not wanted, follow https://developer.hashicorp.com/vault/docs/commands/operator/raft
+      - step: To remove it if it is not wanted, run `vault operator raft remove-peer ID` for it alone. Restore no snapshot. For the rest, follow https://developer.hashicorp.com/vault/docs/commands/operator/raft
         destructive: true
         requires: quorumWithoutSubject
-      - step: To recover without it, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+      - step: To recover without it, stop all servers, and list only the one with the latest data in its raft/peers.json. Keep its data, and restore no snapshot. For the rest, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
         destructive: true
         requires: quorumLost
 

@@ -13,6 +13,12 @@ import Testing
   }
   private static let shared = CauseTable.builtIn.causes.filter(\.isProblem)
 
+  /// Whether a step has a goal, what to do for it, and then the page with the rest.
+  private static func guidesThroughPage(_ text: String) -> Bool {
+    let form = #/To [^,.`]+, .+\. For the rest, follow https://\S+(?: (?:or|and then) https://\S+)?/#
+    return text.wholeMatch(of: form) != nil
+  }
+
   @Test func everyFileBelongsToAProgramAndLinksToItsDocumentation() {
     // RKE2 has only the advice for etcd.
     #expect(
@@ -64,23 +70,40 @@ import Testing
   }
 
   /// `python3 Tests/Clusters repair` and the live test of etcd record the sentences with which they repaired each cluster.
-  @Test func aDestructiveProcedureWasFollowedInTheLabOrIsOnlyALink() throws {
+  @Test func aDestructiveProcedureWasFollowedInTheLabOrGuidesThroughAPage() throws {
     let record = Data(try PackageFile.text("Tests/Clusters/repairing/followed.json").utf8)
     let trials = try JSONDecoder().decode([String: [String]].self, from: record)
-    let link = #/To [^,.`]+, follow https://\S+(?: (?:or|and then) https://\S+)?/#
     for (program, system) in Self.files {
       let own = trials.filter { $0.key.prefix { $0 != ":" && $0 != "-" } == program }.values
       for step in system.entries.values.flatMap(\.repair) where step.isDestructive {
-        if step.details.isEmpty, step.text.wholeMatch(of: link) != nil { continue }
+        if step.details.isEmpty, Self.guidesThroughPage(step.text) { continue }
         let sentences = ([step.text] + step.details).flatMap {
           $0.replacing(". ", with: ".\n").split(separator: "\n").map(String.init)
         }
         // A trial skips the sentences for other variants, but it does nothing else, and keeps the order.
         let fitting = own.filter { trial in sentences.filter { trial.contains($0) } == trial }
         let untried = Set(sentences).subtracting(fitting.joined())
-        #expect(untried.isEmpty, "\(program): follow it in the rig, or print only its link")
+        #expect(untried.isEmpty, "\(program): follow it in the rig, or guide the reader through its page")
       }
     }
+  }
+
+  /// A page has several procedures, and its first one may destroy what the advice has just saved.
+  @Test func aStepWithALinkSaysWhatToDoAndWhatToLeaveOut() {
+    let steps = Self.entries.flatMap { entry in entry.advice.repair.map { (entry.place, $0.text) } }
+    let links = steps.filter { $0.1.contains("follow https://") }
+    #expect(links.count > 40)
+    for (place, text) in links {
+      #expect(Self.guidesThroughPage(text), "\(place)")
+      #expect(text.contains(/(?i)\b(without|no|not|never|only|leave out)\b.*For the rest/), "\(place)")
+    }
+  }
+
+  @Test func aResetOfK3sRestoresNoSnapshotOverIntactData() throws {
+    let steps = try #require(Self.files["k3s"]).entries.values.flatMap(\.repair)
+    let resets = steps.filter { $0.text.contains("docs.k3s.io/cli/etcd-snapshot") }
+    #expect(resets.count == 6)
+    #expect(resets.allSatisfy { $0.text.contains("without `--cluster-reset-restore-path`") })
   }
 
   @Test(arguments: [("endpoint hashkv", "--rev="), ("join_cluster", "stop_app")])
