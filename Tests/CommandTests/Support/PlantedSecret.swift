@@ -22,7 +22,7 @@ struct PlantedSecret {
   /// Writes an input of a format, and returns its path; a format without a case needs a fixture in MappedLogs.
   func write(_ format: String, in sandbox: Sandbox) throws -> String {
     guard !Self.binaryFormats.contains(format) else { return try writeDataDirectory(format, in: sandbox) }
-    try sandbox.write(filled(try Self.template(format)), to: "input")
+    try sandbox.write(format == "ovsdb-file" ? ovsdbFile() : filled(Self.template(format)), to: "input")
     return "input"
   }
 
@@ -57,7 +57,6 @@ struct PlantedSecret {
     case "tlc-json": return try seed("tlc-json.json", #""n1":[]"#, log)
     case "itf": return try seed("itf.json", #""n1":[]"#, log)
     case "fizzbee": return try seed("fizzbee.json", #""x""#, command)
-    case "ovsdb-file": return try PackageFile.text("Tests/Fuzzing/Seeds/ovsdb.db") + ovsdbRecord
     case "etcd-wal-dump": return try seed("etcd-wal-dump.ndjson", #""rec""#, #""request":\#(command),"rec""#)
     case "maelstrom":
       return try PackageFile.text("Tests/Fixtures/Verdict/ImplementationTraces/maelstrom.log")
@@ -121,10 +120,10 @@ struct PlantedSecret {
 
     """#
 
-  /// Its length is the same under both names.
-  private static var ovsdbRecord: String {
-    let record = #"{"term":3,"index":4,"eid":"b","data":[null,\#(command)]}"# + "\n"
-    return "OVSDB CLUSTER \(secret.filled(record).utf8.count) \(String(repeating: "0", count: 40))\n\(record)"
+  /// The digest of a record covers the name and the value.
+  private func ovsdbFile() throws -> String {
+    let record = filled(#"{"term":3,"index":4,"eid":"b","data":[null,\#(Self.command)]}"#)
+    return try PackageFile.text("Tests/Fuzzing/Seeds/ovsdb.db") + OVSDBWriter.record(record)
   }
 
   /// Two leaders in one term.

@@ -1,7 +1,7 @@
 /// Reads the database file of a clustered OVSDB server (Open vSwitch): its log, term, vote and commit index, without times.
 ///
 /// Each record is a line `OVSDB CLUSTER <length> <SHA-1>` and a line of JSON. A truncated last record results from a crash and is
-/// skipped, as ovsdb-server does. The digests are not verified.
+/// skipped, as ovsdb-server does.
 public struct OVSDBFileReader: TraceReader {
   private static let magic: StaticString = "OVSDB CLUSTER "
   /// The most records that one call reads.
@@ -44,7 +44,7 @@ public struct OVSDBFileReader: TraceReader {
   private mutating func readRecord(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     guard let header = try lines.next() else { return false }
     tally.lines += 1
-    guard let length = length(of: header) else {
+    guard let (length, digest) = declaration(in: header) else {
       // A truncated last line ends the file; any other invalid header is an error.
       if !header.isTerminated { return false }
       let found = lines.withBytes(of: header) { ReadingError.quote($0) }
@@ -58,15 +58,21 @@ public struct OVSDBFileReader: TraceReader {
       throw fault(
         line, "a record of \(line.count + 1) bytes", "\(length) bytes, as declared in the previous line")
     }
+    // So does the digest.
+    let record = lines.withBytes(of: line) { $0.copied } + [UInt8(ascii: "\n")]
+    guard SHA1.digits(of: record.span).elementsEqual(digest.utf8) else {
+      throw fault(line, "a record with another SHA-1 digest", "the one declared in the previous line")
+    }
     try append(line, &events)
     return true
   }
 
-  private func length(of header: LineReader.Line) -> Int? {
+  private func declaration(in header: LineReader.Line) -> (length: Int, digest: String)? {
     lines.withBytes(of: header) { bytes in
       guard Self.recognizes(bytes) else { return nil }
       let words = bytes.extracting(Self.magic.utf8CodeUnitCount...).decoded.split(separator: " ")
-      return words.count == 2 ? Int(words[0]) : nil
+      guard words.count == 2, let length = Int(words[0]) else { return nil }
+      return (length, String(words[1]))
     }
   }
 

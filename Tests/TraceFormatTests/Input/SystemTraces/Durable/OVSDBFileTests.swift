@@ -5,8 +5,7 @@ import TraceFormat
 @Suite("Database files of OVSDB in a cluster")
 struct OVSDBFileTests {
   private static func file(_ records: [String]) -> String {
-    records.map { "OVSDB CLUSTER \($0.utf8.count + 1) 0123456789012345678901234567890123456789\n\($0)\n" }
-      .joined()
+    records.map(OVSDBWriter.record).joined()
   }
 
   private static let records = [
@@ -45,6 +44,14 @@ struct OVSDBFileTests {
   @Test("A record of another length than it says is a fault; what came before is kept")
   func wrongLength() {
     let text = Self.file(Self.records).replacing(#"{"commit_index":2}"#, with: #"{"commit_index":22}"#)
+    let reading = DurableReading(text)
+    #expect(reading.errors.map { $0.line } == [12])
+    #expect(reading.story == Array(Self.story.prefix(7)))
+  }
+
+  @Test("A record that does not match its digest is a fault, and no evidence")
+  func wrongDigest() {
+    let text = Self.file(Self.records).replacing(#"{"commit_index":2}"#, with: #"{"commit_index":9}"#)
     let reading = DurableReading(text)
     #expect(reading.errors.map { $0.line } == [12])
     #expect(reading.story == Array(Self.story.prefix(7)))

@@ -1,11 +1,13 @@
-/// SHA-1 (RFC 3174), by which dumps of etcd's log identify an entry's content; it is not used for security.
-enum SHA1 {
-  /// The first five bytes as ten lower-case hexadecimal digits.
-  static func prefix(of bytes: Span<UInt8>) -> [UInt8] {
-    let state = digest(bytes)
-    let word = UInt64(state[0]) << 8 | UInt64(state[1] >> 24)
-    return (0..<10).map { UInt8(word >> UInt64(4 * (9 - $0)) & 15).hexadecimalDigit }
+/// SHA-1 (RFC 3174), the checksum of OVSDB's records and of the entries in dumps of etcd's log; it is not used for security.
+package enum SHA1 {
+  /// The digest as 40 lower-case hexadecimal digits.
+  package static func digits(of bytes: Span<UInt8>) -> [UInt8] {
+    digest(bytes).flatMap { word in (0..<8).map { UInt8(word >> UInt32(4 * (7 - $0)) & 15).hexadecimalDigit }
+    }
   }
+
+  /// The first five bytes as ten lower-case hexadecimal digits.
+  static func prefix(of bytes: Span<UInt8>) -> [UInt8] { Array(digits(of: bytes).prefix(10)) }
 
   private static func digest(_ bytes: Span<UInt8>) -> [UInt32] {
     // The padding is a 1 bit, zeros up to the last eight bytes of a block, and the length in bits.
