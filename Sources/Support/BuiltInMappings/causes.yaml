@@ -1692,7 +1692,7 @@
 - name: Started
   effect: started
   words:
-    etcd: [configuring peer listeners, server has been already initialized]
+    etcd: [configuring peer listeners, server has been already initialized, server has already been initialized]
     kafka: [starting sharedserver, starting controller]
     mongodb: [initialized wire specification]
     vault: ["proxy environment: http_proxy", initializing version history cache for core]

@@ -133,6 +133,20 @@ struct CauseTests {
     #expect(!text.contains(unsaid) && !text.contains("To fix it"), "\(text)")
   }
 
+  /// etcd 3.6 has corrected the order of the words.
+  @Test(arguments: ["server has been already initialized", "server has already been initialized"])
+  func theFirstLineOfEtcdEndsItsDowntime(message: String) throws {
+    let sandbox = try Sandbox()
+    let log = """
+      {"level":"info","ts":"2031-03-04T05:06:01.000Z","logger":"raft","caller":"v3@v3.6.0/raft.go:897","msg":"a1 became follower at term 2"}
+      {"level":"fatal","ts":"2031-03-04T05:06:07.000Z","caller":"etcdserver/server.go:100","msg":"failed to save Raft hard state and entries","error":"no space left on device"}
+      {"level":"info","ts":"2031-03-04T05:06:09.000Z","caller":"etcdmain/etcd.go:107","msg":"\(message)","data-dir":"/var/lib/etcd","dir-type":"member"}
+
+      """
+    try sandbox.write(log, to: "n1.log")
+    #expect(try sandbox.run("raft-trace check n1.log").words.contains("a1 was down"))
+  }
+
   @Test func aQuotationHasNamesInPlaceOfIDs() throws {
     let text = words(try Sandbox().run("raft-trace check \(Self.quota)").output)
     #expect(text.contains("“alarm raised alarm=NOSPACE from=n1”"), "\(text)")
