@@ -1,5 +1,5 @@
 mapping: scylladb
-title: ScyllaDB 5.4 to 2026, server log (terms, votes and commits with --logger-log-level raft=trace); each tablet with Raft is a group
+title: ScyllaDB 5.2 to 2026, server log (terms, votes and commits with --logger-log-level raft=trace); each tablet with Raft is a group
 tested: publicLogs
 
 # The message begins with the name of the logger. In the journal, a line has no level and no time of its own.
