@@ -205,11 +205,21 @@ struct ProblemBuilder {
     }
   }
 
+  /// Whether the first line of a process is that of a new member in the same log, which logs its ID only later.
+  private func isOfSuccessor(_ launch: Stamp, of reporter: Party) -> Bool {
+    guard let last = reporter.server.flatMap(evidence.group.history(of:))?.last, last.isBeforeInLog(launch)
+    else { return false }
+    return evidence.group.servers.contains { other in
+      guard let first = other.first, first.position.file == launch.position.file else { return false }
+      return launch.isBeforeInLog(first) && launch.duration(to: first).isKnownBelow(Thresholds.slowStart)
+    }
+  }
+
   /// Takes the first and the last lines of processes, and returns the errors with each that kept one from starting at level fatal.
   private mutating func readAttempts(_ errors: [ErrorGroup]) -> [ErrorGroup] {
     for (reporter, own) in Dictionary(grouping: errors, by: directory.reporter) {
       let lines = ProcessLines(own)
-      starts[reporter] = lines.launches.map {
+      starts[reporter] = lines.launches.filter { !isOfSuccessor($0, of: reporter) }.map {
         mark(.init(position: $0.position, time: $0.time.value), of: reporter)
       }
       for (line, time) in lines.timesOfFailures where line.time == nil {

@@ -61,9 +61,10 @@ struct FormerMembers {
     }
     let starts = (group.ledger?.all(.started) ?? []).filter { $0.says.subjects == removal.victims }.map(
       \.during.begin)
-    let wasStarted = starts.contains {
-      $0 > removal.interval.begin && isRecent($0, within: Thresholds.silence)
-    }
+    // A supervisor may restart a removed server until an operator replaces it.
+    let additions = group.history.membershipChanges.filter { [.added, .addedAsLearner].contains($0.kind) }
+    let lastChange = additions.compactMap(\.lines.latest).reduce(removal.interval.begin, max)
+    let wasStarted = starts.contains { $0 > lastChange && isRecent($0, within: Thresholds.silence) }
     return keepsTrying || wasStarted || group.logs.compactMap(\.subject).allSatisfy(removal.victims.contains)
   }
 
