@@ -60,6 +60,8 @@ package enum Thresholds {
   package static let longestTimeout = Duration.seconds(60)
   /// A healthy cluster gets over a restart or a failover within this time.
   package static let settling = Duration.seconds(5)
+  /// A follower without a log receives the leader's within this time.
+  package static let catchingUp = Duration.seconds(60)
   /// Three failed terms within this time are a storm, unless `--storm-window` is given.
   package static let storm = Duration.seconds(10)
   /// Three unexplained changes of leader within this time are no accident.

@@ -37,6 +37,7 @@ struct GroupAnalysis {
     report.keyEvents = keyEvents
     report.discontinuities = [any Fact](joining: history.restarts, operatorActions)
     guard hasOperator else { return report }
+    report.harmlessLosses = ForgetfulServers(analysis.evidence, history).harmlessLosses
     report.situation = situation(diagnosis, answers, analysis.evidence)
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =

@@ -34,6 +34,8 @@ public struct StatisticsReport: Sendable {
     package var keyEvents: [Witness] = []
     /// The restarts, losses of state and operator actions of the whole trace, whatever the time window.
     package var discontinuities: [any Fact] = []
+    /// When each server first lost its state, by its own clock; empty if that may have changed the data of the others.
+    package var harmlessLosses: [ServerID: WallTime] = [:]
 
     /// The errors and incidents; nil for a trace without server logs, and for any group but a cluster's main one.
     @Indirect package var situation: Situation?

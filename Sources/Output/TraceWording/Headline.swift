@@ -21,6 +21,8 @@ package struct Headline {
   @Indirect package private(set) var cluster: ClusterAccount?
   /// The state of a cluster whose logs show a violation; nil unless the report is for its operator.
   @Indirect package private(set) var violatedCluster: ClusterAccount?
+  /// That state, if the violation endangers no data, so that the cluster's faults and repairs are the usual ones.
+  package var sparedCluster: ClusterAccount? { violatedCluster?.endangering == nil ? violatedCluster : nil }
   /// The state of a cluster that an operator has restored or begun anew since its violation.
   @Indirect package private(set) var recoveredCluster: ClusterAccount?
   package private(set) var story: RunStory?
@@ -71,7 +73,7 @@ package struct Headline {
     name = report.keptName ?? violation?.name ?? "Raft"
     tone = .violated
     clause = behavior?.headline ?? story?.headline ?? ""
-    if account?.endangering != nil {
+    if account?.endangering != nil || diagnosis.isViolationContained {
       violatedCluster = account
     } else if account?.isRecovered == true {
       recoveredCluster = account

@@ -18,6 +18,12 @@ public struct Diagnosis: Sendable {
   /// False if the absence of a leader says nothing, because no line could have shown one.
   private var mayShowLeader = true
 
+  /// The groups whose violations endanger no data, and so leave the cluster's state as it is.
+  private let containedGroups: Set<GroupID>
+
+  /// Whether something is violated, and it is only that servers have lost their own state.
+  package let isViolationContained: Bool
+
   @Indirect private var decidedCourse: ClusterCourse?
 
   /// The phases of the cluster; nil for a test or a model, and if the logs may have no common history.
@@ -32,7 +38,8 @@ public struct Diagnosis: Sendable {
     guard report.hasOneHistory, mayShowLeader, symbols.run.kind != .test else { return nil }
     let omitted = Set(statistics?.groups.map(\.group) ?? []).subtracting(part.groups.map(\.group))
     let own = warnings.filter { !omitted.contains($0.group) }
-    return ClusterCourse(part, warnings: own, safety: report.safety(without: omitted), symbols)
+    let safety = report.safety(without: omitted.union(containedGroups))
+    return ClusterCourse(part, warnings: own, safety: safety, symbols)
   }
 
   /// The diagnosis with the phases that the events show, even if the input lacks the errors of its logs.
@@ -128,7 +135,10 @@ public struct Diagnosis: Sendable {
     _ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []
   ) {
     var statistics = statistics
-    statistics?.protectData(given: report.checkedData)
+    let contained = report.groupsWithContainedViolations(statistics)
+    containedGroups = contained
+    isViolationContained = !contained.isEmpty && report.safety(without: contained).proofs.isEmpty
+    statistics?.protectData(given: report.checkedData.filter { !contained.contains($0.key) })
     storedStatistics = statistics
     storedStory = ViolationStory(report, statistics)
     var warnings = statistics.map { $0.groups + $0.groupWithoutEvents.asList }?.flatMap(\.warnings) ?? []

@@ -116,12 +116,18 @@ struct Planner {
     return voters.count { !absent.contains($0) } >= Quorum.majority(of: voters.count)
   }
 
+  /// Whether servers have lost their state while another leads; they need replacing even if they run again.
+  private func isWipedBesideLeader(_ incident: Incident) -> Bool {
+    incident.cause == Cause.emptyDataDirectory && ledger.holds(.leads) && seen.coverage.logs.count > 1
+  }
+
   /// Whether the effect is as certain as the cause, and shows that a known server cannot go on as it is.
   private func allowsDestruction(_ incident: Incident) -> Bool {
     // Either side of a mismatch sees the other as the culprit.
     guard incident.cause?.name != "ClusterIDMismatch" else { return false }
+    let isCertain = !incident.isEffectGuess || isWipedBesideLeader(incident)
     // A log without a line about Raft may be that of a client.
-    guard !incident.isEffectGuess, !incident.culprits.isEmpty,
+    guard isCertain, !incident.culprits.isEmpty,
       incident.culprits.allSatisfy({ $0.server != nil }),
       incident.impact == .refusesWrites
         || incident.culprits.allSatisfy({ !ledger.holds(.leads, about: $0) })

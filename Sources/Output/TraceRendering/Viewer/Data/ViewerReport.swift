@@ -33,6 +33,9 @@ struct ViewerReport {
     groups = diagnosis.statistics?.groups ?? []
     if let behavior = headline.behavior {
       add(behavior)
+    } else if let story = headline.story, let account = headline.sparedCluster {
+      add(story, values: values)
+      addBeforeStory(account)
     } else if let story = headline.story {
       add(story, values: values)
       let incidents = diagnosis.story != nil && symbols.run.kind != .test ? diagnosis.cluster?.incidents : nil
@@ -126,6 +129,16 @@ struct ViewerReport {
     let steps = advice(for: incident)
     sections.insert(("", state + data + steps.prefix(1)), at: 0)
     if !incident.holders.isEmpty { sections.append(("What to do", Array(steps.dropFirst()))) }
+  }
+
+  /// Puts the state, the faults and the repairs of a cluster before the story of a violation that has spared its data.
+  private mutating func addBeforeStory(_ account: ClusterAccount) {
+    let story = sections
+    let wrongStep = opening
+    add(account)
+    sections[0].items = text("\(account.state.word):", account.paragraph)
+    sections += story
+    opening = wrongStep
   }
 
   /// Adds what an operator can do about the loss of state that led to a violation.

@@ -17,9 +17,9 @@ struct ClusterScreen {
   private var words: StatisticsSentences { frame.words }
   private var situation: Situation { account.group.situation ?? Situation() }
 
-  /// Nil if something is violated, or if the input shows no cluster's state.
+  /// Nil if a violation may have damaged the data, or if the input shows no cluster's state.
   init?(_ frame: ScreenFrame) {
-    guard let account = frame.headline.cluster else { return nil }
+    guard let account = frame.headline.cluster ?? frame.headline.sparedCluster else { return nil }
     self.frame = frame
     self.account = account
     findings = account.findings(frame.words)
@@ -30,11 +30,12 @@ struct ClusterScreen {
       .uniqued
   }
 
-  /// Several current faults get half a screen more, and a paste without a fix hardly more than its own lines.
+  /// Several current faults or a proof get half a screen more, and a paste without a fix hardly more than its own lines.
   var page: TextPage {
     let height = frame.whole.options.heightMaximum
     let top = [frame.verdict, state]
-    let extra = hasSeveralFaults ? min(height / 2, .max - max(height, 0)) : 0
+    let violation = frame.headline.sparedCluster == nil ? nil : frame.headline.story
+    let extra = hasSeveralFaults || violation != nil ? min(height / 2, .max - max(height, 0)) : 0
     let hasFix = faults.contains { $0.repair != nil || $0.usualCauseCount > 0 } || !account.warnings.isEmpty
     let briefHeight = account.paste.flatMap { hasFix ? nil : $0.lineCount + Self.frameHeight }
     return ScreenLimits.page(
@@ -45,6 +46,7 @@ struct ClusterScreen {
         servers(limits),
         limits.cached(.faults) { TextPage(width: frame.whole.options.width, joining: sections(limits)) },
         limits.cached(.unexplained) { unexplained(limits) }, earlier(limits),
+        violation.map { StoryScreen(frame).proof(of: $0, limits) } ?? frame.section { _ in },
         frame.ending(limits) {
           account.paste.map { _ in words.request(forAllLogsOf: situation, isBrief: limits.notes == 0) }
         },

@@ -77,9 +77,14 @@ struct StoryScreen {
       writeCause(of: told, to: &page)
     }
     action.append(frame.repair(limits))
+    return [state, action, proof(of: story, limits)]
+  }
+
+  /// The lines of a violation, and its rule.
+  func proof(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
     var proof = steps(of: story, limits)
     proof.append(frame.section(.rule, limits) { writeRule(of: story, limits, to: &$0) })
-    return [state, action, proof]
+    return proof
   }
 
   func steps(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
