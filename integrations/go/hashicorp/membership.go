@@ -54,6 +54,8 @@ type membership struct {
 	isSwitching bool
 	// isStoring is whether the library has used the wrapped log store.
 	isStoring bool
+	// lastIndex is that of the last entry or snapshot that the server has recovered, stored or received.
+	lastIndex uint64
 }
 
 func (m *membership) load(logs raft.LogStore, snapshots raft.SnapshotStore) error {
@@ -73,6 +75,8 @@ func (m *membership) load(logs raft.LogStore, snapshots raft.SnapshotStore) erro
 	if err != nil {
 		return err
 	}
+	m.extend(first - 1)
+	m.extend(last)
 	for index := first; index <= last; index++ {
 		var log raft.Log
 		if err := logs.GetLog(index, &log); err != nil {
@@ -81,6 +85,19 @@ func (m *membership) load(logs raft.LogStore, snapshots raft.SnapshotStore) erro
 		m.hold(&log)
 	}
 	return nil
+}
+
+func (m *membership) extend(index uint64) {
+	if index > m.lastIndex {
+		m.lastIndex = index
+	}
+}
+
+// expectHeld takes in an index that the server has reached. Only Raft.Restore, which bypasses the protocol, can skip to one.
+func (m *membership) expectHeld(index uint64) {
+	if m.isStoring && index > m.lastIndex {
+		m.recorder.MarkPartial()
+	}
 }
 
 func (m *membership) latest() change { return m.held[len(m.held)-1] }
@@ -114,6 +131,8 @@ func (m *membership) stored(logs []*raft.Log) {
 		m.announce()
 	}
 	for _, log := range logs {
+		m.expectHeld(log.Index - 1)
+		m.lastIndex = log.Index
 		for len(m.held) > 1 && m.latest().index >= log.Index {
 			m.held = m.held[:len(m.held)-1]
 			m.announce()
@@ -140,6 +159,8 @@ func (m *membership) sending(request interface{}) {
 		hasSwitched = r.LeaderCommitIndex >= m.latest().index
 	case *raft.RequestVoteRequest:
 		hasSwitched = r.Term > m.latest().term
+	case *raft.InstallSnapshotRequest:
+		m.expectHeld(r.LastLogIndex)
 	}
 	if m.isSwitching && hasSwitched {
 		m.announce()
@@ -165,12 +186,15 @@ func (m *membership) observing(state *rafttrace.PartialState) {
 
 // receiving takes in a request before it is handled.
 func (m *membership) receiving(request interface{}) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if snapshot, ok := request.(*raft.InstallSnapshotRequest); ok {
+		m.extend(snapshot.LastLogIndex)
+	}
 	r, ok := request.(*raft.AppendEntriesRequest)
 	if !ok {
 		return
 	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
 	for _, log := range r.Entries {
 		if isChange(log) {
 			m.received[position{log.Index, log.Term}] = true
