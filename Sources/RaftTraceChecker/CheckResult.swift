@@ -37,7 +37,7 @@ public struct CheckResult {
   /// The phases of the cluster, if the input is that of one.
   package var course: ClusterCourse? { diagnosis.course(report, symbols) }
 
-  /// The steps that differ from the paper but cannot break safety; they are warnings and never change the verdict.
+  /// The steps that differ from the paper but are not proven unsafe; they are warnings and never change the verdict.
   public var deviations: [ReplayDeviation] { report.deviations }
 
   /// The refused files, and the first few lines of each file that could not be read.

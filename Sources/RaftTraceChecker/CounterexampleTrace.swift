@@ -10,7 +10,7 @@ package struct CounterexampleTrace {
   package let dialect: SourceDialect
   package let events: [TraceEvent]
   package let isRejected: Bool
-  /// Whether `check` warns about a step that differs from the paper but cannot break safety.
+  /// Whether `check` warns about a step that differs from the paper but is not proven unsafe.
   package let hasDeviation: Bool
   /// The number of steps after the counterexample that the trace needs to show the fault.
   package private(set) var addedStepCount = 0

@@ -23,7 +23,7 @@ package struct Story: Sendable {
     /// State was lost, which need not be the fault of the server.
     case cause
     case probableCause
-    /// The step deviates from the paper, and cannot break safety.
+    /// The step deviates from the paper, and is not proven unsafe.
     case deviation
     /// The cause is unknown, or nothing is wrong.
     case nobody

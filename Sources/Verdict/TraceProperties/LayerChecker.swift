@@ -157,6 +157,9 @@ struct LayerChecker {
       return evaluate(event, vote: vote, slot: slot, dialect)
     }
     evaluate(event.with(kind), vote: vote, slot: slot, dialect)
+    if let entries = event.entriesWithoutTerm(removedIn: kind) {
+      readings.considerEntries(of: entries, slot: slot, dialect: dialect, symbols: symbols)
+    }
   }
 
   /// Takes in a start that has no line.
@@ -234,6 +237,8 @@ struct LayerChecker {
     var replayed = ReplayResult(replay)
     let steps = checkSteps(beside: &replayed)
     var (findings, reading) = readings.finish(names, replayed)
+    let violations = findings.flatMap(\.violations)
+    replayed.add(harmful: replayed.riskySteps.compactMap { $0.refutation(given: violations) })
     let doubtedOperation = serverHistories.add(to: &findings, names)
     for i in findings.indices {
       excuses.merge(findings[i].excuses) { first, _ in first }
@@ -347,6 +352,18 @@ extension TraceEvent {
   fileprivate var appendsEntryZero: Bool {
     guard case .entriesAppended(let batch) = kind, let first = batch.entries.first else { return false }
     return first.index == .zero && first.term.value.isKnownAbove(.zero)
+  }
+
+  /// The entries that a correction has removed from a sent request; they were in the sender's log, whatever its term was.
+  fileprivate func entriesWithoutTerm(removedIn corrected: EventKind) -> TraceEvent? {
+    guard case .messageSent(var message) = kind, case .appendEntriesRequest(var request) = message.body,
+      case .messageSent(let rest) = corrected, case .appendEntriesRequest(let kept) = rest.body,
+      kept.entries.entries.count < request.entries.entries.count
+    else { return nil }
+    request.leaderCommit = .unknown
+    message.term = .unknown
+    message.body = .appendEntriesRequest(request)
+    return TraceEvent(group: group, server: server, position: position, kind: .messageSent(message))
   }
 
   fileprivate func with(_ kind: EventKind) -> TraceEvent {

@@ -17,6 +17,13 @@ struct Readings {
     cautious?.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols)
   }
 
+  mutating func considerEntries(
+    of event: TraceEvent, slot: Int, dialect: SourceDialect, symbols: TraceSymbols
+  ) {
+    main.considerEntries(of: event, slot: slot, dialect: dialect, symbols: symbols)
+    cautious?.considerEntries(of: event, slot: slot, dialect: dialect, symbols: symbols)
+  }
+
   mutating func considerClients(_ event: TraceEvent, _ context: EventContext, followsGap: Bool) {
     main.properties?.considerClients(event, context, followsGap: followsGap)
     cautious?.properties?.considerClients(event, context, followsGap: followsGap)

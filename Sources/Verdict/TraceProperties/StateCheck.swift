@@ -63,6 +63,13 @@ struct StateCheck {
     judge(event, isNew: true, slot: slot, dialect, symbols, observe)
   }
 
+  /// Takes in further entries of the line that was considered last, which change no server's state.
+  mutating func considerEntries(
+    of event: TraceEvent, slot: Int, dialect: SourceDialect, symbols: TraceSymbols
+  ) {
+    judge(event, isNew: false, slot: slot, dialect, symbols) { _ in }
+  }
+
   private mutating func judge(
     _ event: TraceEvent, isNew: Bool, slot: Int, _ dialect: SourceDialect, _ symbols: TraceSymbols,
     _ observe: (EventContext) -> Void

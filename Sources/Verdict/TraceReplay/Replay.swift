@@ -1,5 +1,5 @@
 // TraceReplay takes events and checks each against Raft's rules. It hands on a `ReplayResult`, with a
-// `Refutation` for a step that can break safety and a `ReplayDeviation` for one that cannot. Start with
+// `Refutation` for a step that is proven unsafe and a `ReplayDeviation` for one that is not. Start with
 // `Step`, which says which rules run for an event, and `RuleTable`, which names the file of each rule. The
 // stored properties of a rule list the parts of the folder State that it reads and changes.
 
@@ -16,6 +16,7 @@ package struct Replay {
     var findings = ReplayFindings()
     var quorums: QuorumRecord
     var outdatedTerms = OutdatedTerms()
+    var repeatedCampaigns = RepeatedCampaigns()
     var sent = SentMessages()
     /// Whether the lines name their process, so that those of a killed one are already left out.
     var namesProcesses = false
@@ -76,6 +77,9 @@ package struct Replay {
     if !isEarlierVote { count(event, dialect) }
     include(event, slot: slot, input: input)
     if dialect.isComplete { latestKinds.note(event.kind) }
+    if !dialect.isFromDeployedSystem, let step = shared.repeatedCampaigns.consider(event, slot: slot) {
+      shared.findings.deviations.add(step.nearMisses[0], at: event) { step }
+    }
     if !isKnownUniquelyReferenced(&engine) { engine = Engine(symbols: symbols) }
     let state = engine.state
     state.current.begin(

@@ -66,7 +66,7 @@ extension Minimize {
     if !report.deviations.isEmpty {
       let names = report.deviations.map(\.rule.name).uniqued.joined(separator: ", ")
       return
-        "no violation was found, only deviations that cannot break safety (\(names)); raft-trace check lists their lines"
+        "no violation was found, only deviations from the paper (\(names)); raft-trace check lists their lines"
     }
     return "no violation was found; \(report.count(.held)) of \(report.properties.count) properties held, "
       + "\(report.count(.notObservable)) not observable"

@@ -24,7 +24,7 @@ extension ReportJSON {
     writer.objects("unexplained", partial.unexplained) { write($1, to: &$0) }
   }
 
-  /// Writes the members of a deviation, a step that differs from the paper but cannot break safety.
+  /// Writes the members of a deviation, a step that differs from the paper but is not proven unsafe.
   func write(_ deviation: ReplayDeviation, to writer: inout JSONWriter) {
     let words = DeviationSentences(deviation: deviation, sentences: sentences, namesGroups: false)
     writer.member("name", words.name)

@@ -122,7 +122,8 @@ public struct ReportSARIF {
         id: Self.rule(of: cause), summary: cause.summary, why: "\(cause.meaning) \(advice)")
     }
     rules += report.deviations.map(\.rule).uniqued.map {
-      SARIFRun.Rule(id: $0.name, summary: "\($0.sentence) (\($0.reference))", why: $0.harmlessness ?? "")
+      let why = [$0.harm, $0.harmlessness, $0.tolerance].compactMap(\.self).joined(separator: " ")
+      return SARIFRun.Rule(id: $0.name, summary: "\($0.sentence) (\($0.reference))", why: why)
     }
     return rules + (inconclusiveReason == nil ? [] : [.inconclusive])
   }

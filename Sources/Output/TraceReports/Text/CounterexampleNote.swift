@@ -9,7 +9,7 @@ package struct CounterexampleNote {
     // A trace is rejected if `check` finds a violation in it.
     if !trace.isRejected, trace.hasDeviation {
       text =
-        "This fault cannot break safety by itself, so check reports it as a deviation, which is a warning."
+        "The trace does not prove this fault unsafe, so check reports it as a deviation, which is a warning."
     } else if !trace.isRejected {
       text =
         "A trace cannot show this fault: a correct server could have written the same events. "

@@ -54,6 +54,9 @@ extension ExplainText {
   /// Says whether breaking the rule is a violation or a deviation, and why.
   private func writeConsequences(of rule: ReplayRule, to page: inout TextPage) {
     if let harm = rule.harm { page.flow([TextSpan("Violation:", .heading), TextSpan(harm)], hanging: 2) }
+    if let tolerance = rule.tolerance {
+      page.flow([TextSpan("Warning:", .heading), TextSpan(tolerance)], hanging: 2)
+    }
     guard let harmlessness = rule.harmlessness else { return }
     let dialect = rule.dialectParameter.map { "See also --dialect \($0)=true." }
     page.flow(

@@ -53,7 +53,7 @@ extension ReportText {
     case .conforms where conformance.facts == 0: TextSpan("no event had enough detail to check;", .undecided)
     case .conforms where conformance.deviationCount > 0:
       TextSpan(
-        "\(Numerals.count(conformance.deviationCount, "deviation")) that cannot break safety;", .undecided)
+        "\(Numerals.count(conformance.deviationCount, "deviation")) from the paper;", .undecided)
     case .conforms where report.verdict == .violates: TextSpan("no single line breaks a rule;")
     case .conforms where conformance.isPartial: TextSpan("every logged step follows Raft's rules;", .held)
     case .conforms: TextSpan("every step follows Raft's rules;", .held)

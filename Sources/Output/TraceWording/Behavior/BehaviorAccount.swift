@@ -234,16 +234,18 @@ package struct BehaviorAccount {
     return Self.paragraph([words.continuation ?? words.lastStep, words.finalRoles])
   }
 
-  /// The other wrong steps, and the harmless deviations from the paper.
+  /// The other wrong steps, and the deviations from the paper.
   package var asides: [(label: String, text: String)] {
     let label = report.verdict == .violates ? "Also wrong:" : "Odd step:"
     let wrong = story.unrelated.map { (label, "In \(place(ofState: $0.state)), \(words.headline($0)).") }
     let told = story.unrelated.map(\.kind)
     let untold = report.deviations.filter { !told.contains($0.rule.name) }
-    let harmless = untold.compactMap(\.lines.first).map {
-      ("Deviation:", "In \(place(of: $0.position)), \(words.sentences.fault($0)). That alone is safe.")
+    let deviations = untold.compactMap(\.lines.first).map { line in
+      let isSafe = !line.nearMisses.contains(where: \.mayBeHarmful)
+      let step = "In \(place(of: line.position)), \(words.sentences.fault(line))."
+      return ("Deviation:", isSafe ? "\(step) That alone is safe." : step)
     }
-    return wrong + harmless
+    return wrong + deviations
   }
 
   // MARK: - What was read

@@ -66,7 +66,9 @@ extension BrokenRule {
     case (.responseOfRequestTerm, .term(let asked)?, .term(let term)?, _):
       "\(n) accepted a request of term \(asked), but replied with term \(term)."
     case (.requestOfOneTerm, .term(let own)?, .term(let term)?, _):
-      if let later = request?.entries.entries.last?.term.value, later > term {
+      if let follower = miss.follower {
+        "\(n) had reached term \(own), but sent its commit index in a request of term \(term). \(name(follower)) accepted it, and so took a later commit for one of that term."
+      } else if let later = request?.entries.entries.last?.term.value, later > term {
         "\(n) sent an entry of term \(later) in a request of term \(term)."
       } else {
         "\(n) had reached term \(own), but sent data of a later term in a request of term \(term)."
@@ -81,6 +83,8 @@ extension BrokenRule {
     switch form {
     case (.ownVoteInCampaign, _, .role(let role)?, _):
       "\(n) was a \(role.word) when it voted for itself\(inTerm)."
+    case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?, _) where precedesSecondCampaign:
+      "\(n)'s vote request said that its log \(end(claimed)), but that log did not survive its restart. It then campaigned in the same term again, won although its log \(end(own)), and could count the votes for its first request."
     case (.requestShowsOwnLog, nil, .position(let claimed)?, _):
       "\(n)'s vote request said that its log \(end(claimed)), but no message had brought it that entry."
     case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?, _) where followsAcknowledgement:

@@ -27,6 +27,8 @@ struct BrokenRule {
 
   private var specialHeadline: String? {
     switch form {
+    case (.requestShowsOwnLog, _, _, _) where precedesSecondCampaign:
+      "\(n) asked for votes with a log that it then lost in a restart"
     case (.requestShowsOwnLog, _, _, _) where understatesLastTerm:
       "\(n)'s vote request showed too low a term for its last entry"
     case (.requestShowsOwnLog, _, _, _) where followsAcknowledgement:
@@ -86,11 +88,12 @@ struct BrokenRule {
   /// The two explanations of a step, if the messages do not show which holds.
   var alternatives: String? {
     switch (miss.rule.entry, refutation.shown) {
+    case (.requestShowsOwnLog, _) where precedesSecondCampaign: nil
     case (.requestShowsOwnLog, _) where understatesLastTerm:
       "Either only the request has the wrong term, as after a compaction, or \(n) compares other logs with that term too."
     case (.voteIsKept, .sent) where hasOnlyCampaigned:
       "Either \(n) gives up its election when it votes for another server, or it still counts its own vote."
-    case (.requestShowsOwnLog, _) where followsAcknowledgement:
+    case (.requestShowsOwnLog, _) where followsAcknowledgement || miss.mayBeHarmful:
       "Either the request understates the log, as by omitting a snapshot, or \(n) lost these entries."
     case (.logAfterAccept, .sent) where precedesApply:
       "Either \(n) kept a conflicting entry, or it applied the command of another index."
@@ -121,6 +124,12 @@ struct BrokenRule {
       default: false
       }
     }
+  }
+
+  /// Whether the line is a vote request that its server repeats after a restart.
+  var precedesSecondCampaign: Bool {
+    guard miss.mayBeHarmful else { return false }
+    return refutation.causes.contains { $0.statement.shownMessage?.body.type == .requestVoteRequest }
   }
 
   /// Whether the line applies the same index as the line before it, in a trace of messages.

@@ -1,6 +1,6 @@
 package import RaftTraceChecker
 
-/// The wording of a deviation, which is a step that differs from the paper but cannot break safety.
+/// The wording of a deviation, which is a step that differs from the paper but is not proven unsafe.
 package struct DeviationSentences {
   package let deviation: ReplayDeviation
   package let sentences: Sentences
@@ -33,17 +33,18 @@ package struct DeviationSentences {
     return "\(count) from the rule that \(deviation.rule.sentence)"
   }
 
-  /// Whether no other reading of the steps can break safety.
-  var isCertainlyHarmless: Bool { doubt == nil }
+  /// Whether no reading of the steps can break safety.
+  var isCertainlyHarmless: Bool { doubtfulLine == nil }
 
-  private var doubt: String? {
-    deviation.lines.lazy.compactMap { BrokenRule($0, sentences)?.alternatives }.first
+  private var doubtfulLine: BrokenRule? {
+    deviation.lines.compactMap { BrokenRule($0, sentences) }.first { $0.miss.mayBeHarmful }
   }
 
   /// Why the steps are not a violation.
   package var reason: String {
-    guard let doubt else { return "This cannot break safety. " + (deviation.rule.harmlessness ?? "") }
-    return "\(doubt) Only the second can break safety."
+    guard let doubtfulLine else { return "This cannot break safety. " + (deviation.rule.harmlessness ?? "") }
+    if let doubt = doubtfulLine.alternatives { return "\(doubt) Only the second can break safety." }
+    return "This can break safety, but the check traced no damage to it. " + (deviation.rule.harm ?? "")
   }
 
   /// How to accept the steps; nil if no dialect parameter does.

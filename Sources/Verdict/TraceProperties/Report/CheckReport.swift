@@ -102,7 +102,7 @@ public struct CheckReport: Sendable {
     self.conformance = conformance
   }
 
-  /// The steps that differ from the paper but cannot break safety.
+  /// The steps that differ from the paper but are not proven unsafe.
   public var deviations: [ReplayDeviation] { conformance?.deviations ?? [] }
 
   /// The layers that were asked for, in the order of `CheckLayer`.

@@ -3,17 +3,20 @@ import TraceCore
 /// Adds the leaders, campaigns and entries of one server's lines to the tree.
 ///
 /// A crash can undo a campaign. If the server restarts in a lower or unknown term, it may have campaigned again with another log,
-/// so its own earlier lines are discarded unless that incarnation won. A request that another server received always counts,
-/// because a candidate persists its term before it sends requests.
+/// so its own earlier lines are discarded unless that incarnation won. A request that another server received counts
+/// until the lines show that a later incarnation campaigned in that term and won.
 struct BranchReader {
   /// The terms in which the current incarnation campaigned without a known win.
   private var openTerms: [Term] = []
+  /// The latest terms whose campaigns a restart has undone.
+  private var undoneTerms: [Term] = []
   /// The term of an election whose line shows none, until a line of the leader shows one.
   private var presumedTerm: Term?
   // What was added last, which most lines only repeat.
   private var latestLeadership: Leadership?
   private var latestOwnLog: (term: Term, end: LogEnd)?
 
+  private static let undoneTermMaximum = 16
   private static let rollbacks = DivergenceSet(.rollsBackAtElection, .comparesCommittableLogs)
 
   mutating func read(_ event: TraceEvent, _ context: EventContext, into tree: inout EntryTree) {
@@ -43,8 +46,11 @@ struct BranchReader {
 
   private mutating func undoCampaigns(_ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree) {
     let recovered = event.observation.currentTerm.value ?? .zero
-    for term in openTerms where term > recovered { tree[term][event.server].own[context.slot] = nil }
+    let lost = openTerms.filter { $0 > recovered }
+    for term in lost { tree[term][event.server].own[context.slot] = nil }
+    let undone = (undoneTerms + lost).suffix(Self.undoneTermMaximum)
     self = BranchReader()
+    undoneTerms = Array(undone)
   }
 
   private mutating func add(
@@ -92,7 +98,10 @@ struct BranchReader {
   ) {
     let leader = leadership.leader
     let term = leadership.term
-    if leader == event.server, !openTerms.isEmpty { openTerms.removeAll { $0 == term } }
+    if leader == event.server, openTerms.contains(term) {
+      openTerms.removeAll { $0 == term }
+      if undoneTerms.contains(term) { tree[term][leader].hasWonAfterRestart = true }
+    }
     guard !leadership.repeats(latestLeadership) else { return }
     latestLeadership = leadership
     tree[term].add(

@@ -7,6 +7,8 @@ struct Candidate {
   var heard = CampaignLog()
   /// From its own lines, by slot, because its lines in different files have no order.
   var own: [Int: CampaignLog] = [:]
+  /// Whether a restart undid a campaign, and the process that campaigned again has won.
+  var hasWonAfterRestart = false
   /// From its earlier appends.
   var carried: CarriedLog.End?
   /// From its first state as leader that shows the length of its log, but not its last term.
@@ -25,7 +27,7 @@ struct Candidate {
       log.isPath = log.isPath && fits(log, branch)
       log.beginsBranch = log.isPath && log.isExact && !mayHaveRolledBack
       logs.append(log)
-      if log.isExact, log.end.index.isKnown, log.end.term.isKnown { break }
+      if log.isPath, log.isExact, log.end.index.isKnown, log.end.term.isKnown { break }
     }
     return logs
   }
@@ -47,7 +49,9 @@ struct Candidate {
   private var statedLog: ElectedLog? {
     var log = CampaignLog()
     for slot in own.keys.sorted() { own[slot].map { log.take($0) } }
-    log.take(heard)
+    // Other servers may have heard of the log that the restart took.
+    let isDecided = hasWonAfterRestart && log.index != nil && log.term != nil
+    if !isDecided { log.take(heard) }
     guard log.index != nil || log.term != nil else { return nil }
     return ElectedLog(
       end: LogEnd(index: Observed(log.index?.last), term: Observed(log.term?.last)), isExact: true,
@@ -101,7 +105,7 @@ struct CampaignLog {
 
   /// Of different values the greater one is kept.
   ///
-  /// A campaign that a crash undid may have been repeated in the same term, and the candidate then won with the better log.
+  /// A campaign that a crash undid may have been repeated in the same term, and either may have won. The better log accuses nobody wrongly.
   mutating func take(_ other: CampaignLog) {
     let indicesAgree = Observed(index?.last).agrees(with: Observed(other.index?.last))
     let termsAgree = Observed(term?.last).agrees(with: Observed(other.term?.last))

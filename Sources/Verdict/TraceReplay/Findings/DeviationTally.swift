@@ -15,17 +15,15 @@ struct DeviationTally {
 
   /// Counts a line once, however many of its events deviate.
   ///
-  /// - Parameter mayBeHarmful: whether the harmless reading is in doubt; the first such line is always kept.
-  mutating func add(
-    _ miss: NearMiss, at event: TraceEvent, mayBeHarmful: Bool = false, line: () -> Refutation
-  ) {
+  /// The first line that may be harmful is always kept, so that a report does not call all lines safe.
+  mutating func add(_ miss: NearMiss, at event: TraceEvent, line: () -> Refutation) {
     let known = entries.firstIndex { $0.rule == miss.rule && $0.parameter == miss.dialectParameter }
     let i = known ?? entries.count
     if known == nil { entries.append(Entry(rule: miss.rule, parameter: miss.dialectParameter)) }
     guard entries[i].lastPosition != event.position else { return }
     entries[i].lastPosition = event.position
     entries[i].counts[event.server, default: 0] += 1
-    if mayBeHarmful, !entries[i].hasHarmfulLine {
+    if miss.mayBeHarmful, !entries[i].hasHarmfulLine {
       entries[i].hasHarmfulLine = true
       entries[i].lines = Array(entries[i].lines.prefix(ReplayDeviation.lineMaximum - 1))
     }

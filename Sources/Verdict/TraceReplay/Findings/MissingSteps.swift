@@ -26,7 +26,7 @@ final class MissingSteps: EventReader {
     let isWhole = dialect.coverage == .whole
     if isWhole { recorder.findings.hasRejectedWholeInput = true }
     // No line is missing at a deviation, so the role is still known and can expose a later violation.
-    if isWhole, miss.isHarmless { return recorder.record(Finding(refutation: refutation)) }
+    if isWhole, miss.isDeviation { return recorder.record(Finding(refutation: refutation)) }
 
     implied.assume(nil)
     roleHistory.election = nil

@@ -100,7 +100,7 @@ final class Recorder: EventReader {
     finding.countsDeclaredVoters =
       configurations.declared != nil && (countsQuorum || finding.shortfall != nil)
     if !isComplete { finding.refutation.nearMisses[0].dialectParameter = nil }
-    if case let miss = finding.refutation.nearMisses[0], miss.isHarmless {
+    if case let miss = finding.refutation.nearMisses[0], miss.isDeviation {
       return findings.deviations.add(miss, at: event) { finding.refutation }
     }
     let judge = FindingJudge(group: group, quorums: quorumRecord)

@@ -15,6 +15,7 @@ package struct ReplayResult {
   package private(set) var repeatedApplies: [Refutation] = []
   /// Whether a finding that was only counted may hold, although the listed ones of its sort do not.
   package private(set) var mayHideFinding = false
+  package private(set) var riskySteps: [RiskyStep] = []
   private var testCounts: [Int]
   private var writtenTestCounts: [Int]?
   private var proven: [Finding] = []
@@ -51,6 +52,10 @@ package struct ReplayResult {
       $0.unwritten.contradictions(replay) + $0.secondVotes.findings(in: $0.record, replay.symbols)
     }
     listRefutations()
+    riskySteps = replay.shared.repeatedCampaigns.riskySteps
+    let hasOtherFault = !proven.isEmpty || !doubtedSteps.isEmpty || !riskySteps.isEmpty
+    riskySteps += replay.outdatedTerms.mixedCommits.riskySteps(hasOtherFault: hasOtherFault)
+    riskySteps.removeAll { !$0.step.hasDistinctServers(replay.symbols) }
 
     conformance.deviations = found.deviations.deviations {
       replay.symbols.isDoubtful($0) || found.serversWithMissingLines.contains($0)
@@ -84,6 +89,12 @@ package struct ReplayResult {
     let isOneFile = conformance.refutations.allSatisfy { $0.position.file == file }
     if isOneFile { conformance.refutations.sort { $0.position < $1.position } }
     conformance.settleStatus()
+  }
+
+  /// Turns the risky steps that have done harm from deviations into violations.
+  package mutating func add(harmful steps: [Refutation]) {
+    conformance.removeDeviations { line in steps.contains { $0.position == line.position } }
+    add(steps)
   }
 
   /// Counts their tests for a property; the replay's own tests are mostly of the same steps.

@@ -69,9 +69,9 @@ final class Corrections: EventReader {
     }
     if let term = original.term.value { inputs.show(term) }
     guard original.body.isResponse else {
-      let miss = outdatedTerms.correct(
+      let late = outdatedTerms.correct(
         request: &message, of: &sentTerms, event, showsEveryMessage: declaresEveryMessage)
-      if let miss { recorder.refute(sentStatement, miss) }
+      if let late, let term = original.term.value { report(late, to: peer, in: term) }
       return message.body == original.body ? nil : message
     }
     let open = openRequests.candidates(for: original, rpc: event.rpc)
@@ -79,10 +79,23 @@ final class Corrections: EventReader {
     // Without a start, an open request may be older than the trace.
     if event.rpc != nil || recording.hasStarted { answered = open }
     if recording.mayHaveUnseenRequest { resume(at: original) }
+    if answered.count == 1, original.body.type != .requestVoteResponse {
+      outdatedTerms.mixedCommits.note(original, to: answered[0], after: &sentTerms.acceptances, event)
+    }
     if let miss = outdatedTerms.correct(response: &message, to: answered, event) {
       terms.checkTerm(ofResponse: original, otherwise: miss)
     }
     return message.term == original.term ? nil : message
+  }
+
+  private func report(_ late: OutdatedTerms.LateRequest, to peer: ServerID, in term: Term) {
+    if late.isMixed { recorder.refute(sentStatement, late.miss) }
+    // If every message keeps the rules, a commit of the request's own term can do no harm.
+    guard late.isMixed || declaresEveryMessage else { return }
+    let request = MixedCommits.Request(
+      step: recorder.finding(sentStatement, late.miss).refutation, rpc: event.rpc, trusted: late.trusted,
+      isCertain: late.isMixed)
+    outdatedTerms.mixedCommits.note(request, to: peer, in: term)
   }
 
   /// A response after a gap either shows the server's term, or that it has handled a request which has no line.

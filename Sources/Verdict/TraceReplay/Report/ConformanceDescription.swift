@@ -11,7 +11,7 @@ public enum ConformanceDescription {
     Each server's events are replayed against the rules of Figure 2. An event that no Raft action explains, given the \
     events before it, is a violation even if no cluster-wide property is violated yet. It is the first faulty step; \
     consequences such as two leaders or a lost entry come later.
-    A step that differs from the paper but cannot break safety is a deviation. It is a warning and not a violation.
+    A step that differs from the paper but is not proven unsafe is a deviation. It is a warning and not a violation.
     The replay allows any value for a field that is not shown, and any events where lines may be missing. It rejects an \
     event only if no execution of Raft is consistent with the trace.
     A server log shows only some steps. Its terms, roles and votes are replayed, and any other steps may lie between two \

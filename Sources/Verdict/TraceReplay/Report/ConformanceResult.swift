@@ -14,7 +14,7 @@ public struct ConformanceResult: Sendable {
   /// At most `refutationMaximum`. Where the lines of different servers have no common order, the one of the lowest term comes first.
   public var refutations: [Refutation] = []
   public var refutationCount = 0
-  /// The steps that differ from the paper but cannot break safety; they do not affect `status`.
+  /// The steps that differ from the paper but are not proven unsafe; they do not affect `status`.
   public var deviations: [ReplayDeviation] = []
   /// The parts of the trace that the replay could not check, and why.
   public var limits: [ReplayLimit] = []

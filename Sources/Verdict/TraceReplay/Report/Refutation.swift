@@ -74,8 +74,10 @@ public struct NearMiss: Hashable, Sendable {
   public var found: ReplayValue?
   /// The follower that the requirement's formula calls j, if it has one.
   public var follower: ServerID?
-  /// Whether the line breaks the rule in a way that cannot break safety.
-  private(set) var isHarmless: Bool
+  /// Whether the line is only a warning, because it is not proven unsafe.
+  private(set) var isDeviation: Bool
+  /// Whether it is not proven harmless either.
+  package private(set) var mayBeHarmful = false
   /// The dialect parameter that accepts the line if it is harmless.
   var dialectParameter: String?
 
@@ -87,7 +89,7 @@ public struct NearMiss: Hashable, Sendable {
     self.expected = expected
     self.found = found
     self.follower = follower
-    isHarmless = row.harm == nil
+    isDeviation = row.harm == nil
     dialectParameter = row.dialectParameter
   }
 
@@ -101,7 +103,15 @@ public struct NearMiss: Hashable, Sendable {
   func harmless(if condition: Bool = true) -> NearMiss {
     assert(rule.harmlessness != nil, "RuleTable must say why \(rule.name) can be harmless")
     var miss = self
-    miss.isHarmless = isHarmless || condition
+    miss.isDeviation = isDeviation || condition
+    return miss
+  }
+
+  /// Marks a form that is neither proven unsafe nor proven harmless; a report then does not call it safe.
+  func inDoubt() -> NearMiss {
+    var miss = self
+    miss.isDeviation = true
+    miss.mayBeHarmful = true
     return miss
   }
 }

@@ -1,6 +1,6 @@
-/// The steps that differ from one rule of the paper in a way that cannot break safety.
+/// The steps that differ from one rule of the paper and are not proven unsafe.
 ///
-/// A deviation is a warning and never changes the verdict. `ReplayRule.harmlessness` says why it is safe.
+/// A deviation is a warning and never changes the verdict. Most are harmless, but some can break safety in another run.
 public struct ReplayDeviation: Hashable, Sendable {
   /// The most lines of one deviation that are kept.
   public static let lineMaximum = 5

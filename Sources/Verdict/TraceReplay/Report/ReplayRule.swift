@@ -33,8 +33,13 @@ public struct ReplayRule: Hashable, Sendable {
   /// How a run that breaks only this rule can break safety; nil if it cannot.
   public var harm: String? { entry.row.harm }
 
-  /// Why a deviation from this rule cannot break safety; nil if breaking it is always a violation.
+  /// Why one form of breaking this rule cannot break safety; nil if every form can.
   public var harmlessness: String? { entry.row.harmlessness }
+
+  /// When a form that can break safety is only a warning.
+  package var tolerance: String? { entry.row.tolerance }
+
+  package var hasDeviations: Bool { harmlessness != nil || tolerance != nil }
 
   /// The dialect parameter that accepts a deviation from this rule in a complete trace.
   package var dialectParameter: String? { entry.row.dialectParameter }

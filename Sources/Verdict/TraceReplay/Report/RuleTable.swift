@@ -2,7 +2,11 @@
 ///
 /// Each row answers one question: can a run that breaks only this rule break safety? If it can, the row has a `harm`, and
 /// breaking the rule is a violation. If it cannot, the row has a `harmlessness`, and breaking the rule is a deviation. A rule
-/// with both has a harmless form, which the code that tests it marks with `NearMiss.harmless(if:)`.
+/// with both has a harmless form, which the code that tests it marks with `NearMiss.harmless(if:)`. Where the trace
+/// leaves the form open, or the step is a `RiskyStep`, the code uses `NearMiss.inDoubt()`, and no report calls the step safe.
+///
+/// Each `harmlessness` is the core of a proof, for runs that keep all other rules. `RuleSearchTests` covers those about terms, roles,
+/// votes and logs: its servers may enter any later term, step down, vote for themselves and remove what their leader lacks at any time.
 package enum RuleTable: String, CaseIterable, Hashable, Sendable {
   case termDoesNotFall
   case termIsExplained
@@ -112,6 +116,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     var relation = ReplayRelation.equal
     var harm: String?
     var harmlessness: String?
+    /// When a step that can break safety is only a warning.
+    var tolerance: String?
     /// The dialect parameter that accepts the harmless form in a complete trace if it is true.
     var dialectParameter: String?
     /// The file in Rules that states it.
@@ -149,7 +155,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm:
           "A server that keeps its role can lead a term without votes, and one that keeps its term can follow a deposed leader.",
         harmlessness:
-          "Ignoring the term of a response or of TimeoutNow has the same effect as losing the message.",
+          "Ignoring a response or TimeoutNow has the same effect as losing it. Counting such a response breaks another rule.",
         dialectParameter: "mayIgnoreAnswers", file: "Terms")
     case .campaignerIsFollowerOrCandidate:
       Row(
@@ -194,6 +200,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.4.1, Figure 2",
         harm: "A candidate that overstates its log can be elected without a committed entry.",
         harmlessness: "A candidate that understates its log can only lose votes.",
+        tolerance:
+          "A candidate that loses its log in a restart, and then wins the same term, gets a warning unless it lacks a committed entry.",
         dialectParameter: "comparesCommittableLogs", file: "VoteRequests")
     case .voteIsAsked:
       Row(
@@ -269,7 +277,9 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "role(i) = leader",
         reference: "Raft §5.3, Figure 2",
         harm: "Followers can replace committed entries with those of a server that was not elected.",
-        harmlessness: "A snapshot that a follower passes on has only committed entries.", file: "Roles")
+        harmlessness:
+          "Every leader from the request's term on has the entries that a follower committed by that term and passes on.",
+        file: "Roles")
     case .messageOfCurrentTerm:
       Row(
         step: Step(.send), sentence: "a server's messages and votes carry its current term",
@@ -434,7 +444,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft Figure 2, persistent state",
         harm: "A server that restarts in an earlier term can vote again in it, or follow a deposed leader.",
         harmlessness:
-          "A server that restarts in a later term at worst causes an election, as a timeout would.",
+          "A follower that restarts in a later term at worst causes an election, as a timeout would.",
         dialectParameter: "untracedMessages", file: "RecoveredState")
     case .restartKeepsVote:
       Row(
@@ -635,7 +645,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a response that grants a vote or accepts entries carries the request's term",
         formula: "response.term = request.term", reference: "Raft §5.1, Figure 2",
         harmlessness:
-          "The handler probably fills in the term before it adopts the request's term. The response is checked as one of the request's term.",
+          "The receiver has left the older term, so it cannot count the response there. The response is checked as one of the request's term.",
         file: "OutdatedTerms", releasedAs: .messageOfCurrentTerm)
     case .requestOfOneTerm:
       Row(
@@ -643,8 +653,10 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a leader builds a request from its state in the request's term",
         formula: "request.term = currentTerm(i) when i reads its log and commitIndex(i)",
         reference: "Raft §5.1, Figure 2",
-        harmlessness:
-          "A former leader sent its old term with a later term's entries, snapshot or commit index, which are valid in every term.",
+        harm:
+          "A follower that accepts the request commits in the old term, so a leader of a term in between can still replace the entry.",
+        tolerance:
+          "The request gets a warning unless a follower accepts it, and such an entry is then replaced.",
         file: "OutdatedTerms", releasedAs: .messageOfCurrentTerm)
     }
   }

@@ -65,7 +65,7 @@ final class Applying: EventReader {
     appliedEntries.outdatedSnapshot = witness
     guard recording.hasEveryMessage, !isComplete else { return }
     let miss = missOfOrder(index, expected: last.index)
-    recorder.refute(witness.statement, miss.harmless(), because: last.witness)
+    recorder.refute(witness.statement, miss.inDoubt(), because: last.witness)
   }
 
   private func advance(toSnapshot line: Line) {
@@ -140,7 +140,7 @@ final class Applying: EventReader {
     let isRepetition = index == last.index && earlier.outdatedSnapshot == nil && !isComplete
     if isOvertaken || isRepetition {
       let miss = missOfOrder(index, expected: last.index.next)
-      return recorder.refute(line.witness.statement, miss.harmless(), because: last.witness)
+      return recorder.refute(line.witness.statement, miss.inDoubt(), because: last.witness)
     }
     appliedEntries.hasGoneBack = !isComplete
     let request = earlier.outdatedRequest.flatMap { $0.index.next == index ? $0.witness : nil }

@@ -130,6 +130,7 @@ final class LeaderLog: EventReader {
     noteSent((request.map(\.reach) ?? message.body.commit) ?? LogIndex(.max), to: peer, k)
     // A server that has heard of a later leader may have read its log after that.
     if let request, sentTerms.leaderTerm <= term { checkEntries(request, message, k) }
+    if isCorrected { checkEntryOfLaterTerm(k) }
     // The entries of a term that this process has won did not exist when it started.
     if campaigns[k].request != nil, campaigns[k].isWhole,
       let own = request?.entries.entries.first(where: { $0.term == .known(term) })
@@ -181,6 +182,17 @@ final class LeaderLog: EventReader {
       Promises.Entry(
         term: term, index: last.index, entryTerm: last.term, witness: event.witness(sentStatement),
         kind: .sent))
+  }
+
+  /// In whichever term a request was built, its sender has got each entry from a leader or created it as one.
+  private func checkEntryOfLaterTerm(_ k: Int) {
+    let term = campaigns[k].term
+    guard let last = writtenMessage?.body.append?.entries.entries.last?.position.value, last.term > term,
+      !possibleEntries.mayHold(last), !campaigns[k].hasWrongEntry
+    else { return }
+    let miss = missOfSent(.position(last), holding: nil)
+    recorder.recordUnlessAlone(recorder.finding(sentStatement, miss), in: term)
+    campaigns[k].hasWrongEntry = true
   }
 
   private func noteSent(_ reach: LogIndex, to peer: ServerID, _ k: Int) {

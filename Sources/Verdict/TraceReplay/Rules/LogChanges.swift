@@ -165,7 +165,7 @@ final class LogChanges: EventReader {
   func refuteChange(_ shown: Statement, _ misses: [NearMiss], because cause: @autoclosure () -> Witness?) {
     guard let first = misses.first else { return }
     recorder.refute(shown, misses, because: [handling.receipt, lastLines.log, cause()])
-    guard !first.isHarmless else { return }
+    guard !first.isDeviation else { return }
     logHistory.isWrong = true
     promises.forgetEntries()
   }

@@ -11,7 +11,8 @@ package import TraceCore
 ///
 /// Once the sender has shown a later term, such a request does not prove what was in the log or committed in its own term.
 /// Neither does the commit index of a follower that accepts it. The replay of messages still requires that the sender
-/// learned the commit index from a leader, or had a quorum for it in a term that it led.
+/// learned the commit index from a leader, or had a quorum for it in a term that it led. `MixedCommits` finds the harm that
+/// it can do.
 package struct OutdatedTerms {
   /// What a server's own messages show about its terms.
   struct Sender {
@@ -19,12 +20,13 @@ package struct OutdatedTerms {
     /// The latest term of which it has sent or received a leader's request, and the highest commit index that those may carry.
     var leaderTerm = Term.zero
     var leaderCommit = LogIndex.zero
-    /// The first entry of the latest term in such a request.
+    /// The first entry of the latest term that such a request has named.
     var latestEntry = LogPosition.zero
     /// Each term that it has led, with the highest commit index that it announced during that term.
     var announced: [LogPosition] = []
     /// The latest term in which it has requested votes or led.
     var campaignTerm: Term?
+    var acceptances: [MixedCommits.Acceptance] = []
 
     /// Whether the server may have raised its commit index to a value after a term, as a follower or as a leader.
     fileprivate func mayHaveLearned(_ commit: LogIndex, after term: Term) -> Bool {
@@ -37,6 +39,15 @@ package struct OutdatedTerms {
       }
       announced[announced.count - 1] = max(last, LogPosition(term: term, index: commit))
     }
+  }
+
+  /// A request that its sender may have built after the request's term.
+  struct LateRequest {
+    let miss: NearMiss
+    /// The highest commit index that the sender announced during that term.
+    let trusted: LogIndex
+    /// False if the request may only have been delayed.
+    let isMixed: Bool
   }
 
   /// Messages of one term from one server.
@@ -57,6 +68,7 @@ package struct OutdatedTerms {
   private var lateResponses: Set<Route> = []
   /// For the requests that may be mixed from two terms, the commit index up to which they can be trusted.
   private var mixedRequests: [Origin: LogIndex] = [:]
+  var mixedCommits = MixedCommits()
 
   /// Whether a server may have counted a response in a later term than it carries, before its sender's lines were read.
   package func mayHaveCountedOutdatedResponse(_ server: ServerID, in group: GroupID) -> Bool {
@@ -107,10 +119,10 @@ package struct OutdatedTerms {
   /// Removes the fields of a request that its sender may have read after the request's term.
   ///
   /// - Parameter showsEveryMessage: false if the sender may have learned anything from a message that has no line.
-  /// - Returns: the failed requirement; nil if the request may only have been delayed.
+  /// - Returns: nil if a leader's request keeps all its fields.
   mutating func correct(
     request message: inout Message, of sender: inout Sender, _ event: TraceEvent, showsEveryMessage: Bool
-  ) -> NearMiss? {
+  ) -> LateRequest? {
     guard let term = message.term.value else { return nil }
     let original = message
     defer {
@@ -139,8 +151,8 @@ package struct OutdatedTerms {
     mixedRequests[Origin(group: event.group, source: event.server, term: term)] = trusted
     message.body.removeState(after: term, includingCommit: hasLaterCommit)
     let coversLaterEntry = sender.latestEntry.term > term && commit >= sender.latestEntry.index
-    guard hasLaterEntry || coversLaterEntry else { return nil }
-    return NearMiss(of: .requestOfOneTerm, expected: .term(current), found: .term(term))
+    let miss = NearMiss(of: .requestOfOneTerm, expected: .term(current), found: .term(term))
+    return LateRequest(miss: miss.inDoubt(), trusted: trusted, isMixed: hasLaterEntry || coversLaterEntry)
   }
 
   /// Removes the fields of a received message that its sender's lines have put in doubt.
@@ -173,10 +185,11 @@ package struct OutdatedTerms {
     guard message.body.isReplication else { return }
     server.leaderTerm = max(server.leaderTerm, term)
     server.leaderCommit = max(server.leaderCommit, message.body.commit ?? LogIndex(.max))
-    guard term > server.latestEntry.term, case .appendEntriesRequest(let request) = message.body,
-      let first = request.entries.entries.first(where: { $0.term == .known(term) })
+    guard term > server.latestEntry.term, let request = message.body.append else { return }
+    let previous = request.prevLogTerm == .known(term) ? request.prevLogIndex.value : nil
+    guard let first = previous ?? request.entries.entries.first(where: { $0.term == .known(term) })?.index
     else { return }
-    server.latestEntry = LogPosition(term: term, index: first.index)
+    server.latestEntry = LogPosition(term: term, index: first)
   }
 }
 
@@ -202,7 +215,7 @@ extension MessageBody {
 
   /// Removes the entries of an AppendEntries request if they reach a later term.
   ///
-  /// No property reads a request's snapshot as a commit.
+  /// The properties still compare those entries with other logs, without the request's term. None reads a request's snapshot as a commit.
   fileprivate mutating func removeState(after term: Term, includingCommit: Bool) {
     guard case .appendEntriesRequest(var request) = self else { return }
     if includingCommit { request.leaderCommit = .unknown }

@@ -53,7 +53,7 @@ final class PromisedVotes: EventReader {
       if own.leads != nil {
         recorder.record(recorder.finding(sentStatement, miss, because: [own.request, own.leads, request]))
       } else if let asked = own.request, recording.restart.map({ $0.position < asked.position }) ?? true {
-        recorder.refute(sentStatement, miss.harmless(), because: asked)
+        recorder.refute(sentStatement, miss.inDoubt(), because: asked)
       }
     }
     givenVotes.enterVote(OwnVote(candidate: candidate, term: term, isImplied: false))

@@ -172,7 +172,7 @@ final class RecoveredState: EventReader {
       let isFromCause =
         cause.map { $0.body.bindsReceiver && $0.term.agrees(with: .known(recovered)) } ?? false
       if recovered > term.next, kinds.showsRoles, !isFromCause {
-        misses.append(missOfRecovered(recovered, term).harmless())
+        misses.append(missOfRecovered(recovered, term).harmless(if: state.role != .known(.leader)))
       }
       if recovered == term, kinds.showsVotes, implied.vote == .known(nil),
         case .known(let vote?) = state.votedFor,

@@ -240,10 +240,16 @@ final class Roles: EventReader {
     let wasAsked =
       campaign == nil && last?.body.type == .installSnapshotResponse && last?.term == message.term
     guard campaign?.leads == nil, following.term == term || wasAsked else { return false }
-    recorder.refute(
-      sentStatement,
-      NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(.follower)).harmless())
+    let miss = NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(.follower))
+    recorder.refute(sentStatement, isCommitted(index, by: term) ? miss.harmless() : miss.inDoubt())
     return true
+  }
+
+  /// Whether the server may have committed an index by the rules, and knows no commit of a later term.
+  private func isCommitted(_ index: LogIndex, by term: Term) -> Bool {
+    let hasLedLaterTerm = campaigns.all.contains { $0.term > term && $0.leads != nil }
+    guard following.term <= term, !hasLedLaterTerm else { return false }
+    return index <= max(knownCommits.asFollower, commitBounds.own) || index < commitBounds.firstNewIndex
   }
 }
 

@@ -214,8 +214,8 @@ final class Terms: EventReader {
     let request = answered.last?.line.receipt
     // The term may be unset, or a restart may have lost it.
     guard let entered, term > .zero, recording.hasEveryMessage, !entered.isFromEarlierProcess else {
-      let line = recorder.finding(sentStatement, deviation, because: [entered?.witness, request]).refutation
-      return recorder.findings.deviations.add(deviation, at: event, mayBeHarmful: entered != nil) { line }
+      let miss = entered == nil ? deviation : deviation.inDoubt()
+      return recorder.record(recorder.finding(sentStatement, miss, because: [entered?.witness, request]))
     }
     // Each further response in that state would repeat the finding.
     guard refutedTerm != entered.term else { return }

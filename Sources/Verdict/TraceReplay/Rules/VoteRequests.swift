@@ -121,7 +121,7 @@ final class VoteRequests: EventReader {
     _ claimed: LogPosition, holding own: LogPosition, because cause: Witness, in term: Term
   ) {
     let miss = missOfClaim(claimed, holding: own)
-    recorder.refute(sentStatement, miss.harmless(), because: cause)
+    recorder.refute(sentStatement, miss.inDoubt(), because: cause)
     if !recording.showsEachState {
       understated[event.server] = Understatement(
         term: term, request: recorder.finding(sentStatement, miss, because: [cause]).refutation)

@@ -48,7 +48,7 @@ struct DeviationReportTests {
     let sandbox = try Sandbox()
     let none = try sandbox.run("raft-trace minimize \(Self.trace)")
     #expect(
-      none.status == 3 && none.errors.contains("only deviations that cannot break safety (nextAboveMatch)"))
+      none.status == 3 && none.errors.contains("only deviations from the paper (nextAboveMatch)"))
     _ = try sandbox.run(
       #"(cat \#(Self.trace); echo '{"event":"observed","server":"n1","after":{"currentTerm":1}}') > t.ndjson"#
     )

@@ -113,6 +113,18 @@ struct DeviationTests {
     #expect(violated(try replay(story)) == ["commitNeedsQuorum"])
   }
 
+  @Test("A restart in a later term is not harmless for a leader, whom nobody has elected in it")
+  func leaderOfLaterTerm() throws {
+    var story = ServerStory()
+    story.start("n1") { $0.term = 2 }
+    story.campaign("n1")
+    story.start("n1") {
+      $0.term = 7
+      $0.role = .leader
+    }
+    #expect(violated(try replay(story)) == ["restartKeepsTerm"])
+  }
+
   @Test("A deviation does not hide a violation in the same line")
   func sameLine() throws {
     var story = ServerStory()

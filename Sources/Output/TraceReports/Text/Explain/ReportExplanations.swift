@@ -14,11 +14,12 @@ enum ReportExplanations {
   }
 
   private static let deviation = Explanation(
-    name: "deviation", sentence: "a step that differs from the Raft paper but cannot break safety",
+    name: "deviation", sentence: "a step that differs from the Raft paper but is not proven unsafe",
     paragraphs: [
       "A deviation is a warning and never changes the verdict. With --fail-on warning it makes check exit with status 1. The report names the --dialect parameter that accepts it, if there is one.",
+      "The report says whether the step can break safety, which means Figure 3 of the paper and reads that use no lease.",
       "These rules have deviations: "
-        + ReplayRule.all.filter { $0.harmlessness != nil }.map(\.name).joined(separator: ", ") + ".",
+        + ReplayRule.all.filter(\.hasDeviations).map(\.name).joined(separator: ", ") + ".",
     ], source: ManualPage.verdicts)
 
   private static let guess = Explanation(

@@ -100,7 +100,7 @@ enum TermExplanations {
     Explanation(
       name: "rule", sentence: "a condition that Raft puts on one step",
       paragraphs: [
-        "A step that breaks a rule is a violation, or a deviation if it cannot break safety. raft-trace explain Conformance lists the rules."
+        "A step that breaks a rule is a violation, or a deviation if it is not proven unsafe. raft-trace explain Conformance lists the rules."
       ], source: ManualPage.verdicts),
     Explanation(
       name: "stall", sentence: "a step that is due when a run ends, and does not happen",
@@ -137,7 +137,7 @@ enum TermExplanations {
     Explanation(
       name: "wrong step", sentence: "a step that breaks a rule of Raft",
       paragraphs: [
-        "A report marks it with >. It is a violation, or a deviation if it cannot break safety. If a missing line could excuse it, the report says “probably” or “possibly”."
+        "A report marks it with >. It is a violation, or a deviation if it is not proven unsafe. If a missing line could excuse it, the report says “probably” or “possibly”."
       ], source: ManualPage.verdicts),
   ]
 

@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Writes deviations as warnings, each with its first lines and the reason why it is harmless.
+/// Writes deviations as warnings, each with its first lines and the reason why it is no violation.
 struct DeviationList {
   let deviations: [DeviationSentences]
   let rows: EventRows

@@ -89,7 +89,7 @@ extension ScreenFrame {
     (limits.isDetailed ? diagnosis.ownWarnings : diagnosis.notableWarnings).withoutIncidents
   }
 
-  /// Deviations are harmless, so they get the room that other warnings leave.
+  /// Deviations have done no known harm, so they get the room that other warnings leave.
   func warnings(_ limits: ScreenLimits) -> TextPage {
     section(.warnings, limits) { page in
       let shown = shownWarnings(limits)
