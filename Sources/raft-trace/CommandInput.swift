@@ -53,15 +53,19 @@ struct CommandInput {
     return trace
   }
 
-  /// Under `--redact`, reads the trace once to learn all its names before any is written.
+  /// Reads the trace once to learn all its secrets, and under `--redact` its names, before any text is written.
   ///
-  /// - Returns: the files to read again; nil if they were not read.
-  func surveyForRedaction() throws -> RereadableFiles? {
-    guard Redaction.isActive else { return nil }
+  /// - Parameter writesValues: whether the output has the values of clients.
+  /// - Returns: the files to read again.
+  func survey(writesValues: Bool) throws -> RereadableFiles {
     let rereadable = try RereadableFiles(files.paths)
     let symbols = TraceSymbols()
-    _ = try read(rereadable, symbols: symbols, reportsErrors: false) { _, _ in }
+    var appended = AppendedValues()
+    _ = try read(rereadable, symbols: symbols, reportsErrors: false) { events, _ in
+      if writesValues { appended.add(events) }
+    }
     Redaction.apply(to: symbols)
+    try appended.requireNoSecret(symbols)
     return rereadable
   }
 

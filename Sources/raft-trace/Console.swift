@@ -19,7 +19,9 @@ enum Console {
 
   /// Writes a line that is not a result: a warning, an error, progress.
   static func say(_ text: String) {
-    ProgressMeter.interrupting { try? write(text + "\n", to: Platform.standardError) }
+    // An error quotes its line when it is read, and a later line may name a secret in it.
+    let masked = String(decoding: SecretMask.maskedByValue(Array(text.utf8)), as: UTF8.self)
+    ProgressMeter.interrupting { try? write(masked + "\n", to: Platform.standardError) }
   }
 
   /// Says why a check is inconclusive, for commands that print no report.

@@ -10,30 +10,30 @@ struct Conversion {
 
   let input: CommandInput
   let destination: OutputFile
-  /// The input's files if `surveyForRedaction` has already read them; otherwise nil.
-  let surveyed: RereadableFiles?
+  /// The input's files, which `CommandInput.survey` has already read.
+  let files: RereadableFiles
   var symbols = TraceSymbols()
 
   /// Reads the trace to its end and writes it.
   ///
   /// - Parameter joinsSources: whether the format has one dialect for all sources. Otherwise the header has that of the first.
   func pass<Writer: TraceWriter>(
-    _ files: RereadableFiles? = nil, joinsSources: Bool = false,
+    joinsSources: Bool = false,
     _ makeWriter: (TraceSymbols, SourceDialect) -> Writer
   ) throws -> TraceInput {
     // The bar would be mixed with a trace that goes to the same terminal.
     if destination.isStream, Console.isTerminal(Platform.standardOutput) {
-      return try convert(files, joinsSources: joinsSources, makeWriter)
+      return try convert(joinsSources: joinsSources, makeWriter)
     }
     return try ProgressMeter.reading(input.files.paths) {
-      try convert(files, joinsSources: joinsSources, makeWriter)
+      try convert(joinsSources: joinsSources, makeWriter)
     }
   }
 
   private func convert<Writer: TraceWriter>(
-    _ files: RereadableFiles?, joinsSources: Bool, _ makeWriter: (TraceSymbols, SourceDialect) -> Writer
+    joinsSources: Bool, _ makeWriter: (TraceSymbols, SourceDialect) -> Writer
   ) throws -> TraceInput {
-    var trace = try input.open(files ?? surveyed, symbols: symbols)
+    var trace = try input.open(files, symbols: symbols)
     var first: [(events: [TraceEvent], batch: TraceInput.Batch)] = []
     var events: [TraceEvent] = []
     var count = 0
@@ -69,15 +69,14 @@ struct Conversion {
 
   /// Diagnoses the trace, and reads it again to write its events with the periods that the timeline shows.
   mutating func writePerfetto() throws -> TraceInput {
-    let files = try surveyed ?? RereadableFiles(input.files.paths)
-    let result = try ProgressMeter.reading(input.files.paths) { [input] in
+    let result = try ProgressMeter.reading(input.files.paths) { [input, files] in
       try TraceChecker.check(sources: files.sources(), options: CheckOptions(reading: input.options))
     }
     Redaction.apply(to: result.symbols)
     let periods = PerfettoPeriod.all(in: result)
     result.symbols.showOriginals()
     if !periods.isEmpty { symbols = result.symbols }
-    return try pass(files) { symbols, _ in
+    return try pass { symbols, _ in
       PerfettoTraceWriter(symbols: symbols, dialect: SourceDialect(), periods: periods)
     }
 
@@ -85,28 +84,27 @@ struct Conversion {
 
   /// Reads the trace once to see what it shows, and again for each part of the document.
   func writeStates(as format: OutputFormat) throws -> TraceInput {
-    let files = try surveyed ?? RereadableFiles(input.files.paths)
-    let survey = try survey(files)
+    let survey = try survey()
     guard !symbols.hasGuesses else {
       throw Console.fail(
         "\(format.rawValue) cannot record that the events are a guess; 'raft-trace explain guess' says how to state their meaning",
         .undecided)
     }
     try survey.requireStates(symbols)
-    if survey.dialect.isReadAsWritten { try warnIfVerdictIsLost(files, in: format) }
+    if survey.dialect.isReadAsWritten { try warnIfVerdictIsLost(in: format) }
     if format == .itf {
-      return try pass(files, joinsSources: true) { ITFTraceWriter(symbols: $0, survey: survey, dialect: $1) }
+      return try pass(joinsSources: true) { ITFTraceWriter(symbols: $0, survey: survey, dialect: $1) }
     }
-    _ = try pass(files, joinsSources: true) {
+    _ = try pass(joinsSources: true) {
       TLCTraceWriter(symbols: $0, survey: survey, dialect: $1, part: .steps)
     }
-    return try pass(files, joinsSources: true) {
+    return try pass(joinsSources: true) {
       TLCTraceWriter(symbols: $0, survey: survey, dialect: $1, part: .states)
     }
   }
 
   /// Surveys the trace in the dialect that all its sources share, which takes a second pass if the first source differs from it.
-  private func survey(_ files: RereadableFiles, in given: SourceDialect? = nil) throws -> StateSurvey {
+  private func survey(in given: SourceDialect? = nil) throws -> StateSurvey {
     var result = given.map { StateSurvey(symbols: symbols, dialect: $0) }
     var dialects: [SourceDialect] = []
     _ = try input.read(files, symbols: symbols, reportsErrors: false) { events, batch in
@@ -115,11 +113,11 @@ struct Conversion {
       if result == nil { result = StateSurvey(symbols: symbols, dialect: batch.dialect) }
       for event in events { result?.consider(event) }
     }
-    if given == nil, dialects.count > 1 { return try survey(files, in: SourceDialect(common: dialects)) }
+    if given == nil, dialects.count > 1 { return try survey(in: SourceDialect(common: dialects)) }
     return result ?? StateSurvey(symbols: symbols)
   }
 
-  private func warnIfVerdictIsLost(_ files: RereadableFiles, in format: OutputFormat) throws {
+  private func warnIfVerdictIsLost(in format: OutputFormat) throws {
     let result = try TraceChecker.check(
       sources: files.sources(), options: CheckOptions(reading: input.options))
     guard result.report.restsOnWriting else { return }

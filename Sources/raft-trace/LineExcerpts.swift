@@ -31,9 +31,6 @@ struct LineExcerpts {
   /// The same excerpts without secrets, and under `--redact` with pseudonyms.
   var quoted: LineExcerpts {
     var quoted = self
-    for source in sources {
-      for text in source.texts.values { SecretSurvey.search(record: text.span) }
-    }
     // The second round replaces the names that later lines have revealed.
     for _ in 0..<2 {
       for (i, source) in sources.enumerated() {
@@ -49,6 +46,15 @@ struct LineExcerpts {
       }
     }
     return quoted
+  }
+
+  /// The first kept line, as `file:line`, that has another text in a quoted copy.
+  func firstDifference(from quoted: LineExcerpts) -> String? {
+    for (source, copy) in zip(sources, quoted.sources) {
+      guard let line = source.kept.filter({ source.texts[$0] != copy.texts[$0] }).min() else { continue }
+      return "\(ReadingError.escape(source.file)):\(source.labels[line] ?? String(line))"
+    }
+    return nil
   }
 
   /// Reads the files again for the lines that the events come from; files without one have no excerpt.

@@ -57,9 +57,15 @@ struct ResultTrace {
       of: trace, symbols, steps: behaviors.values.first.map { $0.states.count + $0.droppedStates - 1 })
   }
 
-  /// The trace in a format; throws if the format cannot represent it.
+  /// The trace in a format; throws if the format cannot represent it, or only with a secret.
   func bytes(_ format: OutputFormat) throws -> [UInt8] {
-    switch format {
+    if format.hasClientValues {
+      var appended = AppendedValues()
+      appended.add(events)
+      try appended.requireNoSecret(symbols)
+      symbols.payloadTexts.appendsNeedNoSecret = true
+    }
+    return switch format {
     case .native: native
     case .shiViz: bytes(ShiVizTraceWriter(symbols: symbols, dialect: dialect, producer: Self.producer))
     case .perfetto: bytes(PerfettoTraceWriter(symbols: symbols, dialect: dialect))

@@ -42,9 +42,7 @@ extension NativeEventParser {
   ///
   /// After a long value, conversions keep values whole, because a later append may extend them.
   mutating func clientValue(_ line: Span<UInt8>) throws(ReadingError) -> PayloadHash {
-    // The value's key may name a secret.
-    SecretSurvey.search(record: line)
-    return try scanner.string(line).withUTF8(in: line) { text in
+    try scanner.string(line).withUTF8(in: line) { text in
       if text.count > PayloadTexts.shortLengthMaximum { symbols.payloadTexts.needsWholeValues = true }
       return PayloadHash(hexadecimal: text) ?? symbols.payloadTexts.digest(value: text)
     }

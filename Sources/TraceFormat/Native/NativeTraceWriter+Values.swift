@@ -53,7 +53,9 @@ extension NativeTraceWriter {
 
   mutating func write(_ key: StaticString, _ name: NameID) {
     json.key(key)
-    write(name.rawValue, in: symbols.names)
+    let masked = symbols.names.withBytes(of: name.rawValue) { SecretMask.masking(knownInName: $0.span) }
+    guard let masked else { return write(name.rawValue, in: symbols.names) }
+    json.value(NameTable.legible(masked[...]))
   }
 
   mutating func write(_ key: StaticString, _ position: SourcePosition) {

@@ -79,19 +79,6 @@ public enum InputFormat: Sendable {
     if case .mapped(let mapping) = self, mapping.readsStates { mapping } else { nil }
   }
 
-  /// How many bytes of a file are searched for secrets as it is read.
-  ///
-  /// A reader that takes records apart may separate a secret from its name, so all of its input is searched. The readers
-  /// of long logs and traces keep each text as it is written, and must not be slowed.
-  var secretSurveyLength: Int {
-    switch self {
-    case .native, .shiViz, .etcdRaft, .ccf, .speculaRaft: LineReader.probeLength
-    case .ovsdbFile, .etcdWAL, .etcdWALDump, .etcdSnapshot: 0
-    case .tlc, .tlcJSON, .tlcModule, .itf, .fizzBee, .clients, .jepsen: .max
-    case .mapped(let mapping): mapping.isFromKnownSystem ? LineReader.probeLength : .max
-    }
-  }
-
   /// Whether the file has only the results of tests.
   package var isTesterOutput: Bool { name == Self.testerName.name }
 

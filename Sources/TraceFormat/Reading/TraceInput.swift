@@ -233,7 +233,7 @@ public struct TraceInput {
   }
 
   private mutating func reader(of lines: LineReader, _ format: InputFormat) -> any TraceReader {
-    lines.surveySecrets(length: format.secretSurveyLength)
+    lines.surveySecrets()
     let records = options.table.records
     if let mapping = format.mappingOfStates {
       let states = printedStates[mapping.name] ?? PrintedStates(mapping, options: records)
@@ -444,6 +444,7 @@ public struct TraceInput {
     }
     sources[next].progress.advance(past: events.span.extracting(start...))
     symbols.logOwners.note(events[start...])
+    symbols.secretKeys.consider(events[start...], symbols.payloadTexts)
     Redaction.learn(events[start...], symbols)
     if sources[next].hasEnded {
       queueSuccessor(from: next)

@@ -73,7 +73,8 @@ struct Convert: Subcommand {
     let input = try input.resolved(output: overwrite.output(output))
     let destination = try OutputFile(output, protecting: input.protected)
     var conversion = Conversion(
-      input: input, destination: destination, surveyed: try input.surveyForRedaction())
+      input: input, destination: destination, files: try input.survey(writesValues: to.hasClientValues))
+    conversion.symbols.payloadTexts.appendsNeedNoSecret = true
     let trace =
       switch to {
       case .native:

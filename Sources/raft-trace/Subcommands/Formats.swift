@@ -103,7 +103,7 @@ struct Formats: Subcommand {
   private static func surveySecrets(in source: ByteSource) {
     let lines = LineReader(source)
     lines.unwrap(.cautious)
-    lines.surveySecrets(length: .max)
+    lines.surveySecrets()
     // The draft reports any error.
     while (try? lines.nextReadable()) != nil {}
   }
@@ -144,7 +144,7 @@ struct Formats: Subcommand {
     source.cleaning = mapping.cleaning
     let lines = LineReader(source)
     var run = MappingTest(lines, mapping: mapping)
-    lines.surveySecrets(length: .max)
+    lines.surveySecrets()
     var badLines = 0
     while true {
       do {

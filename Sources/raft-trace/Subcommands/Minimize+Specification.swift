@@ -23,6 +23,19 @@ extension Minimize {
     }
   }
 
+  /// Ends the command if a string in TLC's text has a secret; a bare word is a constant of the specification.
+  private static func requireNoSecret(in text: String, from file: String) throws {
+    for line in text.utf8.split(separator: UInt8(ascii: "\n")).map(Array.init) {
+      let hasSecret = SecretMask.ranges(in: line).contains { secret in
+        !line[..<secret.lowerBound].count { $0 == UInt8(ascii: "\"") }.isMultiple(of: 2)
+      }
+      guard hasSecret else { continue }
+      throw Console.fail(
+        "\(ReadingError.escape(file)): nothing was written, because a state has a secret in \(ReadingError.quote(line.span)), and TLC needs its exact value; --output-format native masks it",
+        .undecided)
+    }
+  }
+
   private func shorten(_ input: CommandInput, _ collector: StateCollector, in model: TLCModel) throws {
     let work = MinimizationBudget(seconds: maxSeconds, candidates: maxCandidates)
     let symbols = TraceSymbols()
@@ -48,6 +61,7 @@ extension Minimize {
     }
     let seconds = work.elapsed
     if let error = shortening.error { Console.say("raft-trace: \(error.sentences)") }
+    if to == .tlc { try Self.requireNoSecret(in: shortening.text, from: source.files[0].name) }
 
     let result = try ResultTrace(shortening, options: options)
     let name = traceFile ?? ResultTrace.nameWithoutFile

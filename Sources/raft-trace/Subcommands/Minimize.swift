@@ -256,6 +256,11 @@ struct Minimize: Subcommand {
         "raft-trace: the excerpts lack context that other lines provide; check the whole files to see the violation again"
       )
     } else if !Self.show(target, excerpts.excerpts, input) {
+      if !Redaction.isActive, let place = original.firstDifference(from: excerpts) {
+        throw Console.fail(
+          "\(place): nothing was written, because the violation depends on text that is masked as a secret; omit --output-format logs to write a trace that shows the violation without it",
+          .undecided)
+      }
       Console.say(
         "raft-trace: a check of the excerpts does not show the violation, because it depends on text that was replaced; omit --output-format logs to write a trace that shows it"
       )

@@ -1,17 +1,17 @@
 /// The secrets that were recognized in the input, so that `SecretMask` finds them in any other spelling and place.
 ///
-/// They belong to the process, as pseudonyms do, and only the command line calls `begin`. Only digests are kept, and the
-/// oldest are forgotten once there are many.
+/// They belong to the process, as pseudonyms do, and only the command line calls `begin`. Only digests are kept.
 package enum KnownSecrets {
   package struct Table: Sendable {
-    fileprivate var recent = SecretDigests()
-    fileprivate var older = SecretDigests()
+    fileprivate var secrets = SecretDigests()
+    /// The digests of the clients' values that are secret as a whole.
+    fileprivate var clientValues = DigestSet()
     /// The names of servers, groups and files, without which no report could be read.
     fileprivate var names: Set<PayloadHash> = []
 
     package init() {}
 
-    package var isEmpty: Bool { recent.count == 0 && older.count == 0 }
+    package var isEmpty: Bool { secrets.isEmpty && clientValues.isEmpty }
   }
 
   /// Shares the table between threads, which this target has no means to do.
@@ -22,13 +22,12 @@ package enum KnownSecrets {
 
   /// Written once, before the process starts a thread.
   nonisolated(unsafe) private static var store: (any Store)?
-  private static let generationMaximum = 1 << 15
 
   /// Begins to remember secrets; call it before any input is read.
   package static func begin(in store: some Store) { self.store = store }
 
   static var isActive: Bool { store != nil }
-  static var isEmpty: Bool { store?.isEmpty ?? true }
+  package static var isEmpty: Bool { store?.isEmpty ?? true }
 
   static func add(_ spellings: [ArraySlice<UInt8>]) {
     // A string that goes on in the next line probably lacks its closing mark.
@@ -36,19 +35,23 @@ package enum KnownSecrets {
       add(spelling)
       // A value without quotation marks may have been taken together with what follows its record.
       if let end = spelling.firstIndex(where: { $0.isOne(of: ",;)]}") }) { add(spelling[..<end]) }
+      if let end = spelling.firstIndex(of: UInt8(ascii: " ")) { add(spelling[..<end]) }
     }
+  }
+
+  static func add(clientValue digest: PayloadHash, spelled spelling: [UInt8]) {
+    store?.withTable { $0.clientValues.insert(digest) }
+    add(spelling[...])
+  }
+
+  static func contains(clientValue digest: PayloadHash) -> Bool {
+    !isEmpty && store?.withTable { $0.clientValues.contains(digest) } == true
   }
 
   private static func add(_ spelling: ArraySlice<UInt8>) {
     let text = ScannedText(Array(spelling))
     let value = SecretDigests.unquoted(PlainSpelling(folding: text)?.bytes ?? text.bytes)
-    store?.withTable { state in
-      if state.recent.count >= generationMaximum {
-        state.older = state.recent
-        state.recent = SecretDigests()
-      }
-      state.recent.insert(value)
-    }
+    store?.withTable { $0.secrets.insert(value) }
   }
 
   /// Keeps a name and its parts readable, even if one of them is also a secret.
@@ -73,8 +76,8 @@ package enum KnownSecrets {
   private static func ranges(inSpelling text: ScannedText, isCommand: Bool) -> [Range<Int>] {
     guard let store else { return [] }
     return store.withTable { state in
-      var ranges = state.recent.ranges(in: text) + state.older.ranges(in: text)
-      if isCommand { ranges += state.recent.ordinaryRanges(in: text) + state.older.ordinaryRanges(in: text) }
+      var ranges = state.secrets.ranges(in: text)
+      if isCommand { ranges += state.secrets.ordinaryRanges(in: text) }
       return ranges.filter { range in
         let value = Array(text.bytes[range])
         return !state.names.contains(PayloadHash(of: value.span))

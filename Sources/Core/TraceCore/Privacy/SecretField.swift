@@ -64,6 +64,7 @@ enum SecretField {
   private static let publicTokens = NameEndings(publicNames)
   private static let descriptions = NameEndings(
     "id ids accessor name type file path dir hash ttl useragent " + publicNames)
+  private static let secrets = NameEndings("secret secrets")
   private static let blocks = NameEndings("tokens secrets passwords credentials")
 
   /// Classifies a name by its end; the words before it count too, as in `Unseal Key 1`.
@@ -78,30 +79,41 @@ enum SecretField {
     self = field
   }
 
-  /// Classifies the key under which a command stores a value, such as `db/password`.
-  init?(ofKey key: Range<Int>, in text: ScannedText) {
-    let field =
-      SecretField(ending: key, in: text) ?? Self.field(lastWordOf: key, in: text, false)
-    guard let field, field == .password || field == .token else { return nil }
+  /// Classifies a word by itself, whatever follows it.
+  init?(word: Range<Int>, in text: ScannedText) {
+    let ending = Self.endings.meaning(endingAt: word.upperBound - 1, in: text)
+    guard let field = ending ?? Self.field(named: word, in: text) else { return nil }
     self = field
   }
 
-  /// The end of the first word that may announce a secret, or of the first scheme of a URL with a login.
-  static func endOfFirstName(in text: ScannedText, from start: Int) -> Int? {
-    var offset = start
-    while offset < text.count {
-      let first = text.end(from: offset) { !text[$0].isLetter }
-      offset = text.end(from: first) { text[$0].isLetter }
-      guard offset - first >= 2 else { continue }
-      let kind = endings.meaning(endingAt: offset - 1, in: text) ?? field(named: first..<offset, in: text)
-      if kind != nil && kind != .login || beginsLogin(at: offset, in: text) { return offset }
+  /// Classifies the key under which a command stores a value by any of its words, as in `db/password` and `secret/db`.
+  init?(ofKey key: Range<Int>, in text: ScannedText) {
+    var found = Self.field(lastWordOf: key, in: text, false) == .password ? Self.password : nil
+    var start = key.lowerBound
+    while start < key.upperBound, found != .password {
+      let part = start..<text.end(from: start) { $0 < key.upperBound && !text.has(oneOf: "/:", at: $0) }
+      found = Self.field(ofKeyPart: part, in: text) ?? found
+      start = part.upperBound + 1
+    }
+    guard let found else { return nil }
+    self = found
+  }
+
+  private static func field(ofKeyPart part: Range<Int>, in text: ScannedText) -> Self? {
+    if let field = storedField(ending: part, in: text) { return field }
+    for end in part.dropFirst() where text.has(oneOf: "_-.", at: end) {
+      guard let field = storedField(ending: part.lowerBound..<end, in: text) else { continue }
+      return isDescription(part, in: text) ? nil : field
     }
     return nil
   }
 
-  private static func beginsLogin(at offset: Int, in text: ScannedText) -> Bool {
-    text.has("://", at: offset)
-      && text.has("@", at: text.end(from: offset + 3) { !text.has(oneOf: "@/ \"\n", at: $0) })
+  /// Under `secret`, a number is secret too.
+  private static func storedField(ending name: Range<Int>, in text: ScannedText) -> Self? {
+    guard !name.isEmpty else { return nil }
+    if secrets.hasOne(endingAt: name.upperBound - 1, in: text) { return .password }
+    let field = SecretField(ending: name, in: text)
+    return field == .password || field == .token ? field : nil
   }
 
   /// Classifies a name that has a value.
@@ -207,17 +219,9 @@ enum SecretField {
     }
     if text.has("=\"", at: end) || text.has("=\\", at: end) { return true }
     guard end >= value.upperBound - 1, !text[end].isDigit, value.count < 16 else { return false }
-    if Self.openings.contains(text.lowercased(value.lowerBound..<end)) { return true }
+    if ProseWords.openings.contains(text.lowercased(value.lowerBound..<end)) { return true }
     let next = text.endOfWord(from: end + 1, with: "_-")
     let continues = text.has(oneOf: " ", at: end) && next > end + 1 && !text.has(oneOf: "=:", at: next)
     return self != .password && (continues || text.has(oneOf: ":", at: end))
   }
-
-  /// Words with which the cause of an error begins.
-  private static let openings = Set(
-    """
-    a an the no not invalid incorrect wrong failed error permission missing expired context rpc unable cannot could \
-    connection open eof empty required must unknown unexpected user authentication access timeout get post put \
-    unauthorized forbidden
-    """.split(separator: " ").map(String.init))
 }

@@ -21,6 +21,14 @@ package struct SecretMask {
   /// A name without the secrets that it shows by itself; analyses compare names, so other input must not change one.
   static func masking(name bytes: [UInt8]) -> [UInt8]? { masking(recognizedRanges(in: bytes), of: bytes) }
 
+  /// A name for a converted trace, without the known secrets in it; its digest keeps it different from the others.
+  package static func masking(knownInName name: Span<UInt8>) -> [UInt8]? {
+    guard !KnownSecrets.isEmpty else { return nil }
+    let bytes = name.copied
+    let masked = maskedByValue(bytes)
+    return masked == bytes ? nil : masked + "#\(PayloadHash(of: name))".utf8
+  }
+
   /// Masks a text in which nothing is recognized, without searching it for that again.
   package static func maskedByValue(_ bytes: [UInt8]) -> [UInt8] {
     masking(joined([], KnownSecrets.ranges(in: ScannedText(bytes), isCommand: false)), of: bytes) ?? bytes

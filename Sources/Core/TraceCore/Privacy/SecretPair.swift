@@ -99,12 +99,51 @@ struct SecretPair {
   /// Where the values begin in an object that wraps a secret, as in `password: {value: …}`.
   func values(ofObjectAt start: Int) -> [Int] { values(among: fields(in: start + 1..<start + Self.reach)) }
 
+  /// The kind of secret under a path that is the name of a field, as in `{"secret/db": …}`.
+  ///
+  /// - Parameter mayBeProse: whether the path may instead end a clause, as in "open /run/secrets/db: no such file".
+  func field(ofPathEndingIn name: Range<Int>, mayBeProse: Bool) -> SecretField? {
+    guard text.has("/", at: name.lowerBound - 1) else { return nil }
+    let isProse = mayBeProse && (text.has(": ", at: name.upperBound) || text[name.upperBound + 1].isDigit)
+    return isProse ? nil : SecretField(ofKey: startOfPath(endingIn: name)..<name.upperBound, in: text)
+  }
+
+  /// The value in a command of plain words whose key has several parts, as in `SET secret:db open sesame`.
+  @inline(__always)
+  func value(afterVerb verb: Range<Int>) -> Range<Int>? {
+    let mayBeVerb = text.has(" ", at: verb.upperBound) && text.has(oneOf: "tTeEdD", at: verb.upperBound - 1)
+    return mayBeVerb && verb.count <= 6 ? storedValue(after: verb) : nil
+  }
+
+  private func storedValue(after verb: Range<Int>) -> Range<Int>? {
+    guard Self.verbs.contains(where: { text.isWord($0, verb) }) else { return nil }
+    let key = verb.upperBound + 1..<text.endOfWord(from: verb.upperBound + 1, with: "_-./:")
+    let hasParts = text.bytes[key].contains { !$0.isAlphanumeric } && text[key.upperBound - 1].isAlphanumeric
+    guard hasParts, !text.has("-", at: key.lowerBound), text.has(" ", at: key.upperBound),
+      let field = SecretField(ofKey: key, in: text)
+    else { return nil }
+    let start = key.upperBound + 1
+    if let quoted = text.quotedValue(at: start) {
+      return field.secret(in: quoted, of: text, mayBeProse: false)
+    }
+    let first = ProseWords.word(at: start, in: text)
+    let isSentence = text.has(" ", at: first.upperBound) && ProseWords.continues(first, of: text)
+    let isField = text.has(oneOf: ":=", at: text.endOfWord(from: start, with: "_-."))
+    let isOutcome = text.isWord("failed", first) || text.has(oneOf: "-([{", at: start)
+    guard !first.isEmpty, !isSentence, !isField, !isOutcome else { return nil }
+    let value = start..<ProseWords.endOfPhrase(beginningWith: first, in: text)
+    return field.secret(in: value, of: text, mayBeProse: false)
+  }
+
   /// The item that follows a secret's name in a list, as in `["put", "db/password", …]` or a row of CSV.
   func item(after name: Range<Int>) -> Range<Int>? {
     let isPath = text.has("/", at: name.lowerBound - 1)
-    guard isPath || text.has(oneOf: "\\\"',", at: name.upperBound),
-      let field = SecretField(ofKey: name, in: text)
-    else { return nil }
+    guard text.has(oneOf: "\\\"',", at: name.upperBound) || isPath && text.has(" ", at: name.upperBound)
+    else {
+      return nil
+    }
+    let first = startOfPath(endingIn: name)
+    guard let field = SecretField(ofKey: first..<name.upperBound, in: text) else { return nil }
     let closed = text.quoteEnd(at: name.upperBound)
     let nameEnd = closed ?? name.upperBound
     let start = text.end(from: nameEnd) { text.has(oneOf: ", ", at: $0) }
@@ -115,7 +154,6 @@ struct SecretPair {
     let isLabel = text.has(oneOf: ":=", at: itemEnd)
     guard start > nameEnd, !isLabel else { return nil }
 
-    let first = startOfPath(endingIn: name)
     let key = ListedKey(
       isPath: isPath,
       isString: closed != nil && text.has(oneOf: "\"'", at: first - 1),
@@ -126,6 +164,16 @@ struct SecretPair {
     let isSecret =
       isPasswordPair || looksSecret(item, after: key) || isStored(item, isQuoted: isQuoted, under: key)
     return isSecret ? field.secret(in: item, of: text, mayBeProse: false) : nil
+  }
+
+  /// The item after a string such as `"secret:db"`, which also looks like a field with its value.
+  @inline(__always)
+  func item(afterKeyWithColon first: Range<Int>) -> Range<Int>? {
+    guard text.has(":", at: first.upperBound), text.has(oneOf: "\"'", at: first.lowerBound - 1) else {
+      return nil
+    }
+    let end = text.endOfWord(from: first.upperBound, with: "_-./:")
+    return text.quoteEnd(at: end) == nil ? nil : item(after: first.lowerBound..<end)
   }
 
   private func bareItem(at start: Int) -> Range<Int> {

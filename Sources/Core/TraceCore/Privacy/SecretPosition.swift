@@ -1,4 +1,4 @@
-/// Finds the secrets that only their place in a path, a request or a statement identifies.
+/// Finds the secrets that only their place in a path, a request or a command identifies.
 ///
 /// It must be given the words of a text in order.
 struct SecretPosition {
@@ -6,8 +6,7 @@ struct SecretPosition {
   private var previous = 0..<0
   private var beforePrevious = 0..<0
   private var mentionsDiscovery = false
-  /// The end of the latest `IDENTIFIED` of SQL, and of the latest start of a webhook's URL.
-  private var identified: Int?
+  /// The end of the latest start of a webhook's URL.
   private var webhook: Int?
   /// Whether the latest request of etcd's v2 API is about the members or the version, which are under `/0/`.
   private var isAboutCluster = false
@@ -37,20 +36,11 @@ struct SecretPosition {
     if text.has("/", at: word.lowerBound - 1) || text.has(letters: "%2f", at: word.lowerBound - 3) {
       return isToken(inPath: word) ? word : nil
     }
-    if let identified, word.lowerBound - identified < Self.clauseLength,
-      text.isWord("by", word) || text.isWord("replace", word)
-    {
-      // Prose has these words too, but not in capitals or before single quotation marks.
-      let start = text.endOfSpaces(from: word.upperBound)
-      guard text[word.lowerBound].isCapital || text.has("'", at: start) else { return nil }
-      return text.quotedValue(at: start) ?? text.bareValue(at: start)
-    }
     // A later `-p` belongs to the command that sshpass runs.
     if text.has("-p", at: word.lowerBound), text.isWord("sshpass", previous) {
       let start = text.endOfSpaces(from: word.lowerBound + 2)
       return text.quotedValue(at: start) ?? text.bareValue(at: start)
     }
-    if text.isWord("identified", word) { identified = word.upperBound }
     guard text.has(":", at: word.upperBound) else { return nil }
     let start = word.upperBound + 1
     // OpenSSL's options `-pass`, `-passin` and `-passout`.
@@ -66,9 +56,6 @@ struct SecretPosition {
     else { return nil }
     return text.quotedValue(at: start) ?? text.bareValue(at: start)
   }
-
-  /// Room for `WITH caching_sha2_password` or a password between `IDENTIFIED` and `BY` or `REPLACE`.
-  private static var clauseLength: Int { 80 }
 
   /// The endpoints of Consul's legacy ACL API whose path ends in the token itself.
   private static let aclEndpoints: [StaticString] = ["info", "clone", "destroy", "update", "create", "list"]

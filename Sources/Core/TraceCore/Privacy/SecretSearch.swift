@@ -7,6 +7,7 @@ struct SecretSearch {
   private let text: ScannedText
   private var context: SecretContext
   private var positions: SecretPosition
+  private var statements: SQLPassword
   private var encoded: EncodedSecret
   /// The arguments that are secret after the latest program that the text names.
   private var arguments: [SecretArgument] = []
@@ -17,10 +18,11 @@ struct SecretSearch {
     text = ScannedText(bytes)
     context = SecretContext(text: text)
     positions = SecretPosition(text: text)
+    statements = SQLPassword(text: text)
     encoded = EncodedSecret(text: text)
   }
 
-  /// - Returns: the secrets in the order of the text, and those that `SecretPair` found, which may overlap them.
+  /// - Returns: the secrets in the order of the text, and those of pairs and commands, which may overlap them.
   static func secrets(in bytes: [UInt8]) -> (ordered: [Range<Int>], paired: [Range<Int>]) {
     var search = SecretSearch(bytes)
     var ranges: [Range<Int>] = []
@@ -36,6 +38,9 @@ struct SecretSearch {
       if let (starts, field) = SecretPair(text: search.text).values(ofKeyLabelled: word) {
         search.addPaired(at: starts, of: field)
       }
+      search.addPaired(SecretPair(text: search.text).value(afterVerb: word))
+      search.addPaired(SecretPair(text: search.text).item(afterKeyWithColon: word))
+      search.addPaired(RedisPassword(text: search.text).password(after: word))
       guard let secrets = search.secrets(at: word) else { continue }
       // A key may begin before its first word, but not inside the previous secret.
       let previousEnd = ranges.last?.upperBound ?? 0
@@ -56,6 +61,7 @@ struct SecretSearch {
     context.note(word)
 
     if let secret = positions.secret(at: word) { return [secret] }
+    if let secret = statements.password(after: word) { return [secret] }
     if let parts = ErlangSecret(text: text).password(at: word), !parts.isEmpty { return parts }
     if let secret = secretByForm(at: word) { return [secret] }
     for i in arguments.indices {
@@ -88,7 +94,15 @@ struct SecretSearch {
     if mayBeWrapped, text.has("{", at: valueStart) {
       addPaired(at: SecretPair(text: text).values(ofObjectAt: valueStart), of: field)
     }
-    return values.secrets(at: valueStart, of: field, separator)
+    let secrets = values.secrets(at: valueStart, of: field, separator)
+    let mayHaveSpaces = field == .password && !isWordOfShell(name, valueStart: valueStart)
+    return mayHaveSpaces ? secrets.map { values.phrase(beginningWith: $0, at: valueStart) } : secrets
+  }
+
+  /// Whether a field is an option or a variable of the environment, whose value a space ends.
+  private func isWordOfShell(_ name: Range<Int>, valueStart: Int) -> Bool {
+    let isVariable = text.has("=", at: valueStart - 1) && !text.bytes[name].contains(where: \.isSmallLetter)
+    return isVariable || text.has("-", at: name.lowerBound)
   }
 
   /// The kind of secret that a name announces; the context overrules a name that says little by itself.
@@ -96,7 +110,9 @@ struct SecretSearch {
     -> SecretField?
   {
     let mayBeProse = !isQuoted && separator == .colon
-    let named = SecretField(name: name, in: text, mayBeProse: mayBeProse)
+    let named =
+      SecretField(name: name, in: text, mayBeProse: mayBeProse)
+      ?? SecretPair(text: text).field(ofPathEndingIn: name, mayBeProse: mayBeProse)
     switch named {
     case nil, .random, .uuid: return context.field(named: name, isQuoted: isQuoted) ?? named
     case .password, .token, .key, .pin, .authorization, .cookie, .login: return named
@@ -127,9 +143,16 @@ struct SecretSearch {
     return text.valueStart(ofName: label..<start + "value".utf8.count)
   }
 
+  @inline(__always)
+  private mutating func addPaired(_ secret: Range<Int>?) {
+    if let secret, !values.isPlaceholder(secret) { paired.append(secret) }
+  }
+
   private mutating func addPaired(at starts: [Int], of field: SecretField) {
     let values = values
-    let secrets = starts.flatMap { values.secrets(at: $0, of: field, .explicit) }
+    let secrets = starts.flatMap { start in
+      values.secrets(at: start, of: field, .explicit).map { values.phrase(beginningWith: $0, at: start) }
+    }
     paired += secrets.filter { !values.isPlaceholder($0) }
   }
 }

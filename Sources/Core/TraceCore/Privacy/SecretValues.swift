@@ -42,6 +42,12 @@ struct SecretValues {
     return [secret]
   }
 
+  /// A secret with its further words, if it begins a value without quotation marks.
+  func phrase(beginningWith secret: Range<Int>, at valueStart: Int) -> Range<Int> {
+    guard secret.lowerBound == valueStart, !secret.isEmpty, !isPlaceholder(secret) else { return secret }
+    return valueStart..<ProseWords.endOfPhrase(beginningWith: secret, in: text)
+  }
+
   /// The secret in "using token …", "the password is …" or a table; only its form distinguishes it from a word.
   func inSentence(after name: Range<Int>) -> Range<Int>? {
     guard text.has(oneOf: " \t", at: name.upperBound) else { return nil }

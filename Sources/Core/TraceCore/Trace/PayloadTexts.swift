@@ -36,6 +36,8 @@ package struct PayloadTexts {
   package var needsWholeValues = false
   /// Whether a client appends to a value, so that the verdict depends on the text of values and not only on their digests.
   package var hasAppends = false
+  /// Whether it is known that no secret value is under a key with appends, so that a converted trace can mask them all.
+  package var appendsNeedNoSecret = false
   /// Replaces all texts that are shown, under `--redact`.
   var pseudonyms: (any Pseudonyms)?
   /// Whether the number of commands is limited.
@@ -55,10 +57,17 @@ package struct PayloadTexts {
   /// The text to show: without its secrets, or its pseudonym.
   package subscript(digest: PayloadHash) -> Text? {
     if let pseudonym = pseudonyms?.text(of: digest) { return pseudonym }
-    let masked = values.masked[digest] ?? recent.masked[digest] ?? older.masked[digest]
-    let text = masked.map { Text(bytes: $0, isExact: false) } ?? original(digest)
-    return text.flatMap { SecretMask.masking(command: $0.bytes) }.map { Text(bytes: $0, isExact: false) }
-      ?? text
+    return masked(digest) ?? original(digest)
+  }
+
+  /// The text without its secrets; nil if it has none.
+  package func masked(_ digest: PayloadHash) -> Text? {
+    guard let bytes = original(digest)?.bytes else { return nil }
+    guard KnownSecrets.contains(clientValue: digest) else {
+      return SecretMask.masking(command: bytes).map { Text(bytes: $0, isExact: false) }
+    }
+    let quote = bytes.prefix(1).filter { $0 == UInt8(ascii: "\"") }
+    return Text(bytes: quote + SecretMask.mark + quote, isExact: false)
   }
 
   /// The text as the input has it, for verdicts.
@@ -67,7 +76,7 @@ package struct PayloadTexts {
   /// The text of a client's value in a converted trace, which must have the same verdict.
   package func converted(value digest: PayloadHash) -> Text? {
     guard hasAppends else { return needsWholeValues ? self[digest] : self[digest]?.shortened }
-    return pseudonyms == nil ? original(digest) : self[digest]
+    return pseudonyms != nil || appendsNeedNoSecret ? self[digest] : original(digest)
   }
 
   /// The original texts of the values that clients wrote or read, in the order of their first appearance.
@@ -149,8 +158,6 @@ package struct PayloadTexts {
 
     private var bytes: [UInt8] = []
     private var places: [PayloadHash: (start: UInt32, count: UInt32, isExact: Bool)] = [:]
-    /// The texts that had secrets when they were stored, because `KnownSecrets` may forget one before its text is shown.
-    private(set) var masked: [PayloadHash: [UInt8]] = [:]
 
     var count: Int { places.count }
     var byteCount: Int { bytes.count }
@@ -172,13 +179,11 @@ package struct PayloadTexts {
       guard let start = UInt32(exactly: bytes.count) else { return }
       places[digest] = (start, UInt32(text.count), isExact)
       text.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
-      if !KnownSecrets.isEmpty { masked[digest] = SecretMask.masking(command: text.copied) }
     }
 
     mutating func removeAll() {
       bytes.removeAll(keepingCapacity: true)
       places.removeAll(keepingCapacity: true)
-      masked = [:]
     }
   }
 }

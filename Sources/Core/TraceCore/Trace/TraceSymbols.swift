@@ -65,6 +65,7 @@ public final class TraceSymbols {
   /// The text of commands and client values, by their digests.
   package var payloadTexts: PayloadTexts
   package var printedCommands = PrintedCommands()
+  package var secretKeys = SecretKeys()
   /// Which servers have events in which file.
   package var logOwners = LogOwners()
   /// The exports in which a collector names several pods or hosts, each of which is like a file of its own.
@@ -173,7 +174,10 @@ public final class TraceSymbols {
   }
 
   public func name(_ name: Span<UInt8>) -> NameID {
-    NameID(tables.names.number(of: name) ?? tables.names.internMasking(name))
+    if let number = tables.names.number(of: name) { return NameID(number) }
+    let id = NameID(tables.names.internMasking(name))
+    secretKeys.consider(name, as: id)
+    return id
   }
 
   public func name(_ name: String) -> NameID { self.name(Array(name.utf8).span) }

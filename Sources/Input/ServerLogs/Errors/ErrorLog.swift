@@ -276,7 +276,6 @@ struct ErrorLog {
       return
     }
     let whole = message.whole
-    SecretSurvey.search(record: whole.span)
     match?.narrow(by: SecretMask.masked(whole))
     var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(whole)) : ([], nil)
     // A list of members gives each address after the ID of its owner.

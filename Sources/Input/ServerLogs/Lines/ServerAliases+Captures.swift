@@ -24,8 +24,10 @@ extension ServerAliases {
     case .detail:
       return symbols.detail(text.extracting(content(of: capture, type))).map { UInt64($0.rawValue) }
     case .digest:
-      symbols.printedCommands.keep(text.extracting(content(of: capture, type)))
-      return symbols.payloadTexts.digest(command: text.extracting(content(of: capture, type))).rawValue
+      let command = text.extracting(content(of: capture, type))
+      symbols.printedCommands.keep(command)
+      if Redaction.isActive { Redaction.learn(command: PrintedValue(command.copied[...])) }
+      return symbols.payloadTexts.digest(command: command).rawValue
     }
   }
 

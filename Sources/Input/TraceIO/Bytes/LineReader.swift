@@ -189,9 +189,9 @@ public final class LineReader {
     unread = unread.lowerBound + length..<unread.upperBound
   }
 
-  /// Searches the unread bytes for secrets, up to a length, before any of their lines is passed on.
-  package func surveySecrets(length: Int) {
-    survey = SecretSurvey(length: length)
+  /// Searches the unread bytes for secrets, before any of their lines is passed on.
+  package func surveySecrets() {
+    survey = SecretSurvey()
     addToSurvey(unread)
   }
 

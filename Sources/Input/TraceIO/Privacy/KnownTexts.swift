@@ -14,6 +14,8 @@ struct KnownTexts {
     case word([UInt8], Scope)
     /// A command or a value, whose pseudonym is chosen when it is first shown.
     case value(PayloadHash)
+    /// A printed entry, of which these parts are its command.
+    case entry([CommandPart])
   }
 
   private var meanings: [PayloadHash: Meaning] = [:]
@@ -33,6 +35,14 @@ struct KnownTexts {
     let lowercase = word.map(\.lowercased)
     folded[PayloadHash(of: lowercase.span)] = digest
     noteStart(word, length: word.count)
+  }
+
+  mutating func add(entry: [UInt8], parts: [CommandPart]) {
+    let digest = PayloadHash(of: entry.span)
+    guard entry.count >= 2 else { return }
+    if case .entry = meanings[digest] { return }
+    meanings[digest] = .entry(parts)
+    noteStart(entry[...], length: entry.count)
   }
 
   /// Adds a value, given its start, a limit on its length and the digest of its whole text.

@@ -3,14 +3,16 @@
 /// It must leave pseudonyms and masked secrets as they are. To hide another field, add its name to one of the lists at the end.
 struct PrivateFields {
   let text: ScannedText
+  /// The end of the longest known text that begins at an offset.
+  let endOfKnownValue: (Int, KnownTexts) -> Int?
 
   func edit(ofFieldNamed word: Range<Int>, _ table: inout PseudonymTable) -> ScannedText.Edit? {
     let isOption = text.has("--", at: word.lowerBound - 2)
     let name = isOption ? word.lowerBound - 2..<word.upperBound : word
     guard mayNameField(word), let (start, separator) = text.valueStart(ofName: name) else { return nil }
     let field = String(decoding: text.bytes[word].filter(\.isLetter).map(\.lowercased), as: UTF8.self)
-    if text.has(oneOf: "{[(", at: start), Self.commandFields.contains(field) {
-      return structuredCommand(at: start, &table)
+    if Self.commandFields.contains(field), let bracket = openingBracket(ofValueAt: start) {
+      return structuredCommand(at: start, bracket: bracket, &table)
     }
     if text.has(oneOf: "{[", at: start) { return nil }
 
@@ -24,7 +26,27 @@ struct PrivateFields {
       let endsLine = value.upperBound == text.count
       return isCertain || endsLine ? host(at: value, &table) : nil
     }
-    return isCertain ? keyOrValue(at: value, in: field, &table) : nil
+    guard isCertain else { return nil }
+    return keyOrValue(
+      at: quoted ?? wholeValue(beginningWith: value, in: field, table.known), in: field, &table)
+  }
+
+  /// A value without quotation marks may have spaces, as Go and Java print a string.
+  private func wholeValue(beginningWith first: Range<Int>, in field: String, _ known: KnownTexts) -> Range<
+    Int
+  > {
+    let isReplaced = CommonWords.pseudonym(text.bytes[first]) != nil
+    guard Self.valueFields.contains(field), !isReplaced else { return first }
+    let phraseEnd = ProseWords.endOfPhrase(beginningWith: first, in: text)
+    return first.lowerBound..<max(phraseEnd, endOfKnownValue(first.lowerBound, known) ?? phraseEnd)
+  }
+
+  /// The bracket of `{…}`, or that after the name of a type, as in `Put[…]` and `Put { … }`.
+  private func openingBracket(ofValueAt start: Int) -> Int? {
+    var bracket = start
+    if text[start].isCapital { bracket = text.endOfWord(from: start, with: "_") }
+    if bracket > start, text.has(" { ", at: bracket) { bracket += 1 }
+    return text.has(oneOf: "{[(", at: bracket) ? bracket : nil
   }
 
   private func host(at value: Range<Int>, _ table: inout PseudonymTable) -> ScannedText.Edit? {
@@ -45,13 +67,14 @@ struct PrivateFields {
   }
 
   /// Replaces a command in brackets as a whole, or up to the end of a quotation that was cut within it.
-  private func structuredCommand(at start: Int, _ table: inout PseudonymTable) -> ScannedText.Edit? {
+  private func structuredCommand(at start: Int, bracket: Int, _ table: inout PseudonymTable) -> ScannedText
+    .Edit?
+  {
     guard !text.has("[masked", at: start) else { return nil }
-    let range = start..<(text.bytes.span.endOfBrackets(at: start) ?? text.count)
-    let command = PrintedValue(text.bytes[range])
-    let spelling = Array((command.canonicalText ?? command.text).utf8)
+    let range = start..<(text.bytes.span.endOfBrackets(at: bracket) ?? text.count)
+    let digest = CommandPart.digest(of: PrintedValue(text.bytes[range]))
     let quote = Array((text.has("\\\":", at: start - 3) ? "\\\"" : "\"").utf8)
-    return table.value(PayloadHash(of: spelling.span)).map { (range, quote + $0 + quote) }
+    return table.value(digest).map { (range, quote + $0 + quote) }
   }
 
   /// A quick test of the last two letters of a word.

@@ -44,11 +44,18 @@ struct PrivateText {
 
   func redacted(with table: inout PseudonymTable) -> [UInt8] { text.applying(edits(with: &table)) }
 
-  func edits(with table: inout PseudonymTable) -> [ScannedText.Edit] {
+  /// The text with pseudonyms only for the commands of known entries, and for known commands that have a secret.
+  func withoutCommands(_ table: inout PseudonymTable) -> [UInt8] {
+    text.applying(edits { command(at: $0, &table) })
+  }
+
+  func edits(with table: inout PseudonymTable) -> [ScannedText.Edit] { edits { edit(at: $0, &table) } }
+
+  private func edits(_ editAt: (Int) -> ScannedText.Edit?) -> [ScannedText.Edit] {
     var edits: [ScannedText.Edit] = []
     var offset = 0
     while offset < text.count {
-      if isBoundary(offset), let edit = edit(at: offset, &table) {
+      if isBoundary(offset), let edit = editAt(offset) {
         edits.append(edit)
         offset = max(edit.range.upperBound, offset + 1)
       } else {
@@ -75,7 +82,8 @@ struct PrivateText {
     if let prefix = HostNames(text: text, isInWord: isInWord).prefix(of: word) {
       return (word.range, table.name(Array(text.bytes[word.range]), prefix, .quotations))
     }
-    return known ?? PrivateFields(text: text).edit(ofFieldNamed: word.range, &table)
+    if let known { return known }
+    return PrivateFields(text: text) { endOfKnownValue(at: $0, $1) }.edit(ofFieldNamed: word.range, &table)
   }
 
   /// Whether an offset lies within a dotted or hyphenated word, which has been examined with its start.
@@ -104,10 +112,32 @@ struct PrivateText {
       case .word(let pseudonym, let scope) where applies(scope, to: start..<end):
         return (start..<end, pseudonym)
       case .value(let digest) where kind == .quotation: return table.value(digest).map { (start..<end, $0) }
-      case .word, .value: continue
+      case .entry(let parts) where kind == .quotation:
+        return (start..<end, table.entry(text.bytes[start..<end], parts: parts))
+      case .word, .value, .entry: continue
       }
     }
     return nil
+  }
+
+  private func command(at start: Int, _ table: inout PseudonymTable) -> ScannedText.Edit? {
+    guard table.known.mayBegin(at: start, in: text),
+      let match = table.known.matches(at: start, in: text, ignoresCase: false, isBoundary: isBoundary).first
+    else { return nil }
+    let range = start..<match.end
+    switch match.meaning {
+    case .entry(let parts): return (range, table.entry(text.bytes[range], parts: parts))
+    case .value(let digest):
+      // Any other value may be the name by which a secret after it is recognized.
+      let isWhole = text[match.end] <= UInt8(ascii: " ") || text.has(oneOf: "\\\"',)]}", at: match.end)
+      guard isWhole, SecretMask.masking(Array(text.bytes[range])) != nil else { return nil }
+      return table.value(digest).map { (range, $0) }
+    case .word: return nil
+    }
+  }
+
+  private func endOfKnownValue(at start: Int, _ known: KnownTexts) -> Int? {
+    known.matches(at: start, in: text, ignoresCase: false, isBoundary: isBoundary).first?.end
   }
 
   /// Whether a known name is replaced at this place.

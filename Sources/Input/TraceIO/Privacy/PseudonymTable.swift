@@ -104,6 +104,43 @@ struct PseudonymTable {
     }
   }
 
+  /// A list of numbers or of common words has other meanings too.
+  mutating func learn(structuredCommand command: PrintedValue) {
+    var hasDistinctiveWord = false
+    command.forEachLeaf { hasDistinctiveWord = hasDistinctiveWord || Self.isDistinctive($0.decoded) }
+    guard hasDistinctiveWord, command.brackets != nil else { return }
+    let spelling = command.bytes
+    known.add(
+      value: CommandPart.digest(of: command), digest: PayloadHash(of: spelling.span), start: spelling,
+      length: spelling.count)
+  }
+
+  mutating func learn(entry: PrintedValue, parts: [CommandPart]) {
+    guard !parts.isEmpty, entry.brackets != nil || Self.isDistinctive(entry.bytes) else { return }
+    let bytes = Array(entry.bytes)
+    known.add(entry: bytes, parts: parts)
+    // A collector may have put the line into a string of JSON.
+    func escaped(_ text: ArraySlice<UInt8>) -> [UInt8] {
+      text.flatMap { $0.isOne(of: "\"\\") ? [UInt8(ascii: "\\"), $0] : [$0] }
+    }
+    let shifted = parts.map { part in
+      var shifted = part
+      shifted.range =
+        escaped(bytes[..<part.range.lowerBound]).count..<escaped(bytes[..<part.range.upperBound]).count
+      shifted.quote = escaped(part.quote[...])
+      return shifted
+    }
+    known.add(entry: escaped(bytes[...]), parts: shifted)
+  }
+
+  /// An entry with a pseudonym for each part of its command.
+  mutating func entry(_ entry: ArraySlice<UInt8>, parts: [CommandPart]) -> [UInt8] {
+    let edits = parts.compactMap { part in
+      value(part.digest).map { (part.range, part.quote + $0 + part.quote) }
+    }
+    return ScannedText(Array(entry)).applying(edits)
+  }
+
   /// Whether a key or a value can be recognized in a line without its field.
   private static func isDistinctive(_ text: ArraySlice<UInt8>) -> Bool {
     text.count >= 3 && text.contains { $0.isCapital || $0.isSmallLetter || $0 >= 0x80 }

@@ -72,7 +72,7 @@ package struct QuotedLines {
     }
     let message = line.extracting(Self.message(in: line))
     extendContext(message)
-    name = Self.announcement(atEndOf: message)
+    if !message.isEmpty { name = Self.announcement(atEndOf: message) }
     keyLinesLeft = max(keyLinesLeft - 1, 0)
     guard Platform.firstOffset(of: "PRIVATE KEY", in: line) != nil else { return }
     let isOpen =
@@ -128,7 +128,11 @@ package struct QuotedLines {
   }
 
   package mutating func quotation(of line: Span<UInt8>) -> [UInt8] {
-    if isPlain(line) { return Redaction.quotation(masked: SecretMask.maskedByValue(line.copied)) }
+    if isPlain(line) {
+      let bytes = line.copied
+      let hasKnownSecret = SecretMask.maskedByValue(bytes) != bytes
+      return hasKnownSecret ? Redaction.quotation(bytes) : Redaction.quotation(masked: bytes)
+    }
     let text = ScannedText(maskedInContext(cells?.masked(line.copied) ?? line.copied))
     skip(line)
     guard keyLinesLeft > 0, Platform.firstOffset(of: "-----BEGIN", in: line) == nil else {

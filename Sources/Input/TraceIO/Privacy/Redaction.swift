@@ -16,7 +16,10 @@ package final class Redaction: Pseudonyms, Sendable {
 
   /// Makes a piece of the input safe to quote; shorten the result, not the argument.
   package static func quotation(_ bytes: [UInt8]) -> [UInt8] {
-    quotation(masked: SecretMask.masked(bytes))
+    guard let masked = SecretMask.masking(bytes) else { return quotation(masked: bytes) }
+    // A command could no longer be recognized once a part of it is masked.
+    let withoutCommands = withTable { PrivateText(bytes, .quotation).withoutCommands(&$0) }
+    return quotation(masked: withoutCommands.map(SecretMask.masked) ?? masked)
   }
 
   static func quotation(masked: [UInt8]) -> [UInt8] {
@@ -76,9 +79,17 @@ package final class Redaction: Pseudonyms, Sendable {
   /// A report shows it without the words around it, by which a host is otherwise recognized.
   package static func learn(peer: String) { withTable { $0.learn(peer: peer) } }
 
-  /// Records the words of a printed command, because a line does not spell it as its digest does.
+  /// Records a printed command and its words, because a line does not spell it as its digest does.
   package static func learn(command: PrintedValue) {
-    withTable { table in command.forEachLeaf { table.learn(partOfCommand: $0) } }
+    withTable { table in
+      command.forEachLeaf { table.learn(partOfCommand: $0) }
+      table.learn(structuredCommand: command)
+    }
+  }
+
+  /// Records where a printed entry has its command, which then is replaced as a whole, with its numbers and short words.
+  package static func learn(entry: PrintedValue, parts: [CommandPart]) {
+    withTable { $0.learn(entry: entry, parts: parts) }
   }
 
   /// Records the names that events use as clients, keys and values.

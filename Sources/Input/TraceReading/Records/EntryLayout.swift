@@ -109,7 +109,8 @@ package struct EntryLayout {
   package mutating func entry(_ printed: PrintedEntry, _ symbols: TraceSymbols? = nil) -> Entry {
     var entry = Entry(hidesCommand: printed.isReference)
     var command: [PrintedValue.Item] = []
-    for (field, meaning) in zip(printed.fields, meanings(in: printed)) {
+    let meanings = meanings(in: printed)
+    for (field, meaning) in zip(printed.fields, meanings) {
       switch meaning {
       case .term?: entry.term = field.value.number
       case .index?: entry.index = field.value.number
@@ -130,7 +131,31 @@ package struct EntryLayout {
     entry.hidesCommand = shown == nil || entry.hidesCommand && command.isEmpty
     entry.isBlank = ["", "0", "-1", "[]"].contains(text ?? "")
     entry.mayBeSentinel = entry.term.map { $0 <= 0 } ?? (text == "" && !printed.isReference)
+    // Without symbols, the columns are still being learned.
+    if Redaction.isActive, symbols != nil {
+      Redaction.learn(entry: printed.source, parts: Self.privateParts(of: printed, meanings, entry))
+    }
     return entry
+  }
+
+  /// What `--redact` replaces in an entry: its command, and the other fields that may hold a client's data.
+  private static func privateParts(
+    of printed: PrintedEntry, _ meanings: [FieldMeaning?], _ entry: Entry
+  ) -> [CommandPart] {
+    let places = meanings.indices.filter { place in
+      let value = printed.fields[place].value
+      guard !value.isNothing, !value.isReference else { return false }
+      return meanings[place] == .command ? !entry.isBlank : meanings[place] == nil && !value.mayBeLocal
+    }
+    let fields = places.map { printed.fields[$0] }
+    // Go prints a string with spaces like several fields.
+    let isOneRun = places.count > 1 && places.last == places[0] + places.count - 1
+    guard isOneRun, fields.allSatisfy({ $0.key == nil }), let digest = entry.payload.value else {
+      return fields.compactMap {
+        CommandPart([$0.value], CommandPart.digest(of: $0.value), in: printed.source)
+      }
+    }
+    return CommandPart(fields.map(\.value), digest, in: printed.source).asList
   }
 
   /// The fields that have a key without a known meaning, and that the servers could agree on.

@@ -1,11 +1,14 @@
 /// One entry of a printed log, before it is known which field is what.
 package struct PrintedEntry {
+  /// The entry as it was printed.
+  let source: PrintedValue
   package let fields: [PrintedValue.Item]
   /// Whether only its address was printed.
   package let isReference: Bool
 
   /// - Parameter index: its key, if the log is a map from indices to entries.
   package init(_ source: PrintedValue, index: ArraySlice<UInt8>? = nil) {
+    self.source = source
     let entry = source.unwrapped
     let items = entry.items ?? entry.unquoted.members
     // Python's `<Entry object at 0x7f>` has words, but no fields.

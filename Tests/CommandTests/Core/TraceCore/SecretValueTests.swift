@@ -85,7 +85,6 @@ struct SecretValueTests {
   func compressedViewer() throws {
     let sandbox = try Sandbox()
     for planted in [PlantedSecret.control, .secret] {
-      // These lines lie beyond the part of a server's log that is searched while it is checked.
       let filler = String(repeating: String(repeating: "waiting ", count: 1000) + "\n", count: 140)
       let log = try PackageFile.text("samples/etcd-two-leaders/n1.log")
       try sandbox.write(log + filler + planted.filled("rejected VALUE\nset NAME=VALUE\n"), to: "n1.log")

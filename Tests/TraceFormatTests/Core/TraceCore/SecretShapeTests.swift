@@ -197,6 +197,66 @@ struct SecretShapeTests {
     S3 { access_key: Some("«‹a20›»"), bucket: "b" }
     password: b"«‹a12›»"
     --security token=«‹a12›»;whitelist=10.0.0.0/8
+    // SQL
+    ALTER ROLE app WITH ENCRYPTED PASSWORD '«two words»' VALID UNTIL 'infinity'
+    create role app login password E'«sunshine»'
+    CREATE USER app PASSWORD $$«sun'shine»$$
+    CREATE USER app WITH PASSWORD «sunshine»
+    CREATE USER app ENCRYPTED PASSWORD «sunshine»;
+    SET PASSWORD = '«sunshine»'
+    SET PASSWORD FOR 'app'@'%' = '«sunshine»'
+    set password for app = PASSWORD('«sunshine»')
+    GRANT ALL ON a.* TO app IDENTIFIED BY PASSWORD '«*‹x40›»'
+    create user app identified by "«sunshine»"
+    alter user app identified by «sunshine» account unlock
+    CREATE USER app IDENTIFIED WITH mysql_native_password AS '«*‹x40›»'
+    CREATE USER app IDENTIFIED VIA ed25519 USING PASSWORD('«sunshine»')
+    log=[{Term:1 Command:CREATE USER app IDENTIFIED BY «sunshine»}]
+    log=[(1, 'CREATE USER app IDENTIFIED BY \'«sunshine»\'')]
+    // Redis
+    AUTH «sunshine»
+    AUTH default «sunshine»
+    AUTH user «pass»
+    client sent AUTH «Hunter2x9» from 10.0.0.1
+    received auth bob «Hunter2x9»
+    HELLO 3 AUTH bob «sunshine» SETNAME worker
+    hello 3 auth bob «sunshine»
+    MIGRATE db 6379 "" 0 5000 AUTH2 bob «sunshine» KEYS a b
+    cmd="auth «sunshine»" index=4
+    {Term:1 Command:auth bob «testing» Index:4}
+    [{1 auth «sunshine»} {1 get a}]
+    [(1, 'auth «sunshine»'), (1, 'get a')]
+    ["AUTH","«two words»"]
+    ['auth', 'bob', '«sunshine»']
+    [b'AUTH', b'«sunshine»']
+    [auth, «sunshine»]
+    {"cmd":"AUTH","args":["bob","«sunshine»"],"db":0}
+    1700000000.1 [0 10.0.0.1:5123] "auth" "«sunshine»"
+    *2\r\n$4\r\nAUTH\r\n$8\r\n«sunshine»\r\n
+    CONFIG SET requirepass «sunshine»
+    ["config","set","masterauth","«sunshine»"]
+    requirepass «sunshine»
+    ACL SETUSER bob on >«sunshine» +get
+    // Keys with a secret's name in their path
+    put secret/db «sunshine»
+    [{Term:1 Command:put secret/prod/db «open sesame»} {Term:1 Command:put a 1}]
+    SET passwords:«alice 123456»
+    set app.secret.db "«two words»"
+    ["put","/vault/secrets/db/main","«sunshine»"]
+    ('set', 'secret:«db»', '«sunshine»')
+    ('set', 'app:secrets:db', '«sunshine»')
+    {"key":"secret/db","value":"«sunshine»"}
+    {"value":«4711»,"key":"secret/door"}
+    {Op:put Key:tokens/alice Value:«open sesame»}
+    {"secret/db":"«sunshine»","a":"b"}
+    map[secret/db:«sunshine» a:b]
+    key=db_password_old value=«sunshine»
+    // Passwords with spaces
+    user=bob password=«open sesame» host=a
+    password: «correct horse battery staple»
+    (1, 'set password=«open sesame»')
+    login with password=«sunshine» was rejected
+    PGPASSWORD=«sunshine» psql orders
     // Nacos, Ozone and Zeebe
     nacos.core.auth.server.identity.value=«‹a12›»
     <name>ssl.server.keystore.password</name><value>«‹a12›»</value>
@@ -289,5 +349,31 @@ struct SecretShapeTests {
     response="not found"
     mkdir -p /var/lib/mongo
     the peer is identified by ‹uuid›
+    AUTH failed
+    auth failed for user bob
+    AUTH failed server01
+    NOAUTH Authentication required.
+    ERR AUTH <password> called without any password configured for the default user
+    Unable to AUTH to MASTER
+    INFO AUTH starting server
+    the AUTH command is deprecated
+    failed to auth server01
+    {"logger":"auth","msg":"auth store opened"}
+    {"msg":"auth disabled","modules":["auth","kv"]}
+    [auth] user bob logged in
+    ["etcdctl","auth","enable"]
+    auth revision 12
+    requirepass is not set
+    CONFIG GET requirepass
+    ALTER USER app PASSWORD EXPIRE
+    ALTER USER app WITH PASSWORD NULL
+    CREATE USER app IDENTIFIED BY RANDOM PASSWORD
+    login with password failed
+    open /run/secrets/db: no such file or directory
+    failed to write /run/secrets/db because the disk is full
+    GET /v1/secret/data/db HTTP/1.1
+    key:"/registry/secrets/default/db" value_size:312
+    builtin/logical/secrets/backend.go:123 +0x1a
+    key=secret_name value=database
     """#
 }

@@ -101,7 +101,9 @@ struct SourceFile {
         return
       }
       let revision = Redaction.revision
-      let text = quoted.quotation(of: bytes.extracting(first: Self.lengthMaximum + Self.lookahead))
+      // Pseudonyms shorten a line, so that a command which was cut beyond the limit could come into view.
+      let examined = Redaction.isActive ? bytes.count : Self.lengthMaximum + Self.lookahead
+      let text = quoted.quotation(of: bytes.extracting(first: examined))
       if let index {
         // An entry of a document may hold several lines of the program.
         lines[index].text = Self.text(of: index == latest ? lines[index].text.utf8 + [0x0a] + text : text)

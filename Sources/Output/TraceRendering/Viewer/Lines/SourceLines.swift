@@ -105,6 +105,8 @@ struct SourceLines {
     for i in files.indices {
       guard let reader = try open(files[i].path).flatMap(files[i].entries) else { continue }
       opened.append(i)
+      // The check may have stopped before the end of the file.
+      reader.surveySecrets()
       let isWanted = wanted.isEmpty || events[i].values.contains { wanted.contains($0.server) }
       let survey = LineSurvey(
         of: reader, events: events[i], calendar: files[i].isLog ? symbols.calendar : nil)
@@ -141,7 +143,6 @@ struct SourceLines {
       guard isWhole && passes || ranking.isShown(place, withNeighbours: passes) else { return }
       line.rank = ranking.rank(of: line, time: time)
       guard line.rank < rankLimit else { return }
-      SecretSurvey.search(record: bytes)
       files[file].lines.append(line)
       size = (size.count + 1, size.length + line.shownLength)
       if line.rank > 0, size.count > 2 * limit.count || size.length > 2 * limit.length {
