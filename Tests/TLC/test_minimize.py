@@ -116,6 +116,21 @@ def test_raft_keeps_its_invariant_and_its_wrong_step(raft, trace):
     assert (behavior["wrongStep"]["rule"], behavior["wrongStep"]["action"]["name"]) == ("voteLogUpToDate", "HandleVoteRequest")
 
 
+@pytest.mark.parametrize(("name", "status"), [("nickname", 0), ("password", 2)])
+def test_the_text_of_tlc_is_not_written_with_a_secret(tmp_path, name, status):
+    (tmp_path / "Login.tla").write_text(
+        f'---- MODULE Login ----\nEXTENDS Naturals\nVARIABLES n, user\nInit == n = 0 /\\ user = [{name} |-> "Quokka7x9"]\n'
+        "Next == n' = n + 1 /\\ UNCHANGED user\nLow == n < 2\n====\n"
+    )
+    (tmp_path / "Login.cfg").write_text(FAST + "INVARIANT Low\n")
+    (tmp_path / "MC.out").write_text(tlc(tmp_path, "Login"))
+    result = minimize(tmp_path, "Login")
+    assert (result.returncode, (tmp_path / "small.out").exists()) == (status, status == 0)
+    assert "Quokka7x9" not in result.stderr
+    assert run(tmp_path, "minimize", "--spec", "Login.tla", "-o", "small.ndjson", "MC.out").returncode == 0
+    assert status == 0 or "Quokka7x9" not in (tmp_path / "small.ndjson").read_text()
+
+
 def test_another_system_gets_a_native_trace(tmp_path):
     shutil.copytree(ROOT / "Documentation/Guides/TwoPhase", tmp_path, dirs_exist_ok=True)
     command = "raft-trace minimize --spec TwoPhase.tla -o small.ndjson MC.out"  # as in Documentation/Minimizing.md

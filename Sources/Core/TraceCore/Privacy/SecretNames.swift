@@ -8,7 +8,7 @@ enum SecretNames {
     "identified setuser sshpass loginmodule amqpparams jetstream oracle bearer")
   /// Each keyword, each name of `SecretField` and each program of `SecretArgument` needs one.
   private static let stems = """
-    pass toke ecre ntia ntif ntit key jwt pin sig psk otp pwd auth okie ypt hmac icen salt cove user reds ogin :// \
+    pass toke ecre ntia ntif ntit geme key jwt pin sig psk otp pwd auth okie ypt hmac icen salt cove user reds ogin :// \
     pw= pw: pw" pw' pw\\ mqct mqad ongo cql rpk ysq iadb edis cker dman rdct dctl k3s ke2 vaul bao nsul mqp jets acle rer
     """
   private static var hashBits: UInt32 { 15 }
@@ -50,7 +50,7 @@ enum SecretNames {
   }
 
   private static func announcesSecret(_ word: Range<Int>, in text: ScannedText) -> Bool {
-    guard word.count >= 2 else { return false }
+    guard !word.isEmpty else { return false }
     if SecretField.isBlock(word, in: text) || keywords.hasOne(endingAt: word.upperBound - 1, in: text) {
       return true
     }

@@ -68,8 +68,9 @@ struct DistantSecretTests {
   @Test("An error is masked by a name that follows it")
   func error() throws {
     let trace =
-      Self.conflict + #"{"event":"VALUE"}"# + "\n" + Self.filler + Self.applied("n1", 2, "NAME=VALUE")
-    try expectMasked("check --keep-going", on: trace)
+      Self.applied("n1", 1, "x=1") + #"{"event":"VALUE"}"# + "\n" + Self.filler
+      + Self.applied("n1", 2, "NAME=VALUE")
+    try expectMasked("check --keep-going --input-format raft-trace", on: trace)
   }
 
   private static func history(_ operations: [(action: String, key: String, value: String)]) -> String {
@@ -102,7 +103,7 @@ struct DistantSecretTests {
     "A secret that clients append is not written, except under --redact",
     arguments: TestScale.sample(["convert", "convert --to shiviz", "minimize", "minimize --to shiviz"]))
   func appended(_ command: String) throws {
-    let history = Self.history([("append", "db/NAME", "VALUE"), ("get", "db/NAME", "VALUEVALUE")])
+    let history = Self.history([("append", "db/NAME", "VALUE"), ("get", "db/NAME", "")])
     #expect(shows(try run(command, on: history, .control)))
     let refusal = try run(command, on: history, .secret)
     #expect(refusal.status == 2 && refusal.output.isEmpty && !shows(refusal))
@@ -114,7 +115,7 @@ struct DistantSecretTests {
   @Test("A secret under a key without appends is masked, and the appends keep their verdict")
   func besideAppends() throws {
     let history = Self.history([
-      ("put", "db/NAME", "VALUE"), ("get", "db/NAME", "VALUE"), ("append", "a", "x"), ("get", "a", "xx"),
+      ("put", "db/NAME", "VALUE"), ("get", "db/NAME", "VALUE"), ("append", "a", "x"), ("get", "a", ""),
     ])
     try expectMasked("convert", on: history)
     #expect(try run("convert input | raft-trace check - #", on: history, .secret).status == 1)
@@ -122,10 +123,10 @@ struct DistantSecretTests {
 
   @Test("Excerpts are not written if the violation depends on a secret in them")
   func excerpts() throws {
-    let trace = Self.applied("n1", 1, "NAME=VALUE") + Self.applied("n2", 1, "NAME=other")
+    let trace = PlantedSecret.states(entry: #"{"term":1,"command":"NAME=VALUE#"}"#)
     #expect(shows(try run("minimize --to logs", on: trace, .control)))
     let refusal = try run("minimize --to logs", on: trace, .secret)
     #expect(refusal.status == 2 && refusal.output.isEmpty)
-    #expect(refusal.errors.contains("input:1: nothing was written"))
+    #expect(refusal.errors.contains(/input:\d+: nothing was written/))
   }
 }
