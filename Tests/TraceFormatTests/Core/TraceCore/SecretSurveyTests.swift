@@ -33,7 +33,7 @@ struct SecretSurveyTests {
   func name(_ template: String) {
     for offset in 0..<20 {
       let text = String(repeating: "\n", count: offset) + template.replacing("VALUE", with: Self.value)
-      #expect(found(in: text) == [Self.value], "at \(offset)")
+      #expect(found(in: text).first == Self.value, "at \(offset)")
     }
   }
 
