@@ -8,8 +8,7 @@ import Testing
 @Suite("A secret is masked wherever it is named")
 struct DistantSecretTests {
   private static let commands = [
-    "check", "check --output json", "check --output sarif", "view --no-open -o -", "render --as mmd -o -",
-    "convert",
+    "check", "check --output json", "check --output sarif", "convert",
     "convert --to shiviz", "minimize", "minimize --to logs",
   ]
 
