@@ -7,6 +7,7 @@ import TraceCore
 /// | pytest | `FAILED a.py::test_x - …` | the first `E   …` before it |
 /// | unittest | `FAIL: test_x (…)` | the next exception |
 /// | JUnit | `A > x() FAILED`, or `… <<< FAILURE!` | the next line |
+/// | JUnit 4 on the console | `There was 1 failure:`, and below it `1) x(a.B)` | the next line |
 /// | cargo test | `test x ... FAILED` | at or below `thread 'x' panicked at` |
 /// | mocha | `1 failing`, and below it `1) …` | the next exception |
 /// | GoogleTest | `[  FAILED  ] A.X (3 ms)` | below `a.cc:7: Failure` |
@@ -16,6 +17,8 @@ struct TestFrameworks: Hashable, Sendable {
     var test = ""
     var reason: String?
     var line: Int
+    /// The character with which the runner showed the failure while the tests ran.
+    var mark = UInt8(ascii: "F")
   }
 
   /// What the following lines will add to `current`.
@@ -26,7 +29,9 @@ struct TestFrameworks: Hashable, Sendable {
     case title
   }
 
-  private static let endings: [StaticString] = ["FAILED", "FAILURE!", "<<< ERROR!", " failing", ": Failure"]
+  private static let endings: [StaticString] = [
+    "FAILED", "FAILURE!", "<<< ERROR!", " failing", ": Failure", " failure:", " failures:",
+  ]
   private static let verdictMaximum = 20
 
   /// The first tests that failed without a reason; cargo gives all reasons at the end.
@@ -35,10 +40,12 @@ struct TestFrameworks: Hashable, Sendable {
   private var current: Report?
   /// Whether `current` has had its verdict.
   private var hasFailed = false
+  /// Whether JUnit 4 has begun its list of failures.
+  private var listsFailures = false
 
   /// Rejects most lines without allocating.
   func mayConcern(_ line: Span<UInt8>) -> Bool {
-    if expectation != nil { return true }
+    if expectation != nil || listsFailures && line.byte(0).isDigit { return true }
     let end = line.skippingBack(from: line.count) { $0.isOne(of: " \r") }
     if line.matches("FAIL") || line.matches("ERROR: test") || line.matches("E  ") { return true }
     if line.matches("thread '") || line.matches("test result") || line.matches("[  FAILED") { return true }
@@ -48,8 +55,13 @@ struct TestFrameworks: Hashable, Sendable {
 
   /// Takes in a line without its indentation, and returns the failure that it reports or completes.
   mutating func consider(_ text: Substring, line: Int) -> Report? {
-    if let test = Self.testAwaitingReason(in: text) {
+    if text.hasPrefix("There w"), text.hasSuffix(" failure:") || text.hasSuffix(" failures:") {
+      listsFailures = true
+    }
+    let listed = listsFailures ? Self.listedTest(in: text) : nil
+    if let test = listed.map({ (name: $0, next: Expectation.reason) }) ?? Self.testAwaitingReason(in: text) {
       current = Report(test: String(test.name), line: line)
+      if listed != nil || text.hasPrefix("ERROR:") { current?.mark = UInt8(ascii: "E") }
       expectation = test.next
       hasFailed = true
       return current
@@ -69,6 +81,14 @@ struct TestFrameworks: Hashable, Sendable {
     }
     if noteReason(in: text, line: line) { return hasFailed ? current : nil }
     return fulfill(with: text, line: line) && hasFailed ? current : nil
+  }
+
+  /// The method in `1) x(a.B)`, or the class if it failed as a whole.
+  private static func listedTest(in text: Substring) -> Substring? {
+    let rest = text.drop(while: \.isNumber)
+    guard rest.startIndex > text.startIndex, rest.hasPrefix(") ") else { return nil }
+    let name = rest.dropFirst(2)
+    return name[..<(name.lastIndex(of: "(") ?? name.endIndex)]
   }
 
   /// A verdict that its reason follows.
@@ -92,10 +112,15 @@ struct TestFrameworks: Hashable, Sendable {
 
   /// A verdict that may follow its reason; the name is empty in a summary.
   private static func testAfterReason(in text: Substring) -> (name: Substring, reason: Substring?)? {
+    // With `--nocapture`, the test's output separates cargo's verdict from the name.
+    if text == "FAILED" { return ("", nil) }
     let words = text.split(separator: " ")
     guard words.count > 1 else { return nil }
     if words[0] == "FAILED", let path = words[1].firstRange(of: "::") {
-      return (words[1][path.upperBound...], text.firstRange(of: " - ").map { text[$0.upperBound...] })
+      let dash = text[path.upperBound...].firstRange(of: " - ")
+      return (
+        text[path.upperBound..<(dash?.lowerBound ?? text.endIndex)], dash.map { text[$0.upperBound...] }
+      )
     }
     if text.hasPrefix("test result: FAILED") { return ("", nil) }
     if words.count == 4, words[0] == "test", words[2] == "...", words[3] == "FAILED" {

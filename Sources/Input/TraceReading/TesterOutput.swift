@@ -7,13 +7,24 @@
 /// | `Fatal: …`, `… apply error: …`, `panic: …` | it failed with this message |
 /// | `--- FAIL: TestX`, before or after `    config.go:400: …` | it failed with that message |
 ///
-/// `TestFrameworks` adds the failures that other frameworks report.
+/// `RunnerPrefixes` adds where the tests of other frameworks begin, and `TestFrameworks` the failures that they report.
 package struct TesterOutput: Hashable, Sendable {
   package enum LineKind {
-    case beginsTest
     case tester
-    /// A line of the program under test.
+    /// A line of the program under test, which may follow a runner's prefix.
     case other
+  }
+
+  /// What a line says about the end of one test and the beginning of the next.
+  package enum Boundary: Hashable, Sendable {
+    case test
+    case subtest
+    /// A mark such as a dot, from a runner that names no test.
+    case progress
+    /// A test has ended.
+    case result
+
+    package var beginsTest: Bool { self == .test || self == .subtest }
   }
 
   package struct Failure: Hashable, Sendable {
@@ -24,6 +35,9 @@ package struct TesterOutput: Hashable, Sendable {
     /// The line of the message, or else of the verdict.
     package var line: Int
     package var message: String?
+
+    /// The test without Go's subtests.
+    package var function: String { String(test.prefix { $0 != "/" }) }
   }
 
   /// Phrases that identify the lab's tester in an excerpt without its banners.
@@ -37,6 +51,7 @@ package struct TesterOutput: Hashable, Sendable {
   ]
   private static let failureMaximum = 20
   private static let lengthMaximum = 300
+  private static let subtestMaximum = 1000
 
   /// Whether the output is that of the lab's tester.
   package private(set) var isLabOutput = false
@@ -48,6 +63,12 @@ package struct TesterOutput: Hashable, Sendable {
   package private(set) var countsPasses = true
   /// Whether the tester printed the latest line.
   package private(set) var latestIsFromTester = false
+  /// Nil unless the latest line lies between two tests.
+  package private(set) var latestBoundary: Boundary?
+  /// The offset of the program's own text in the latest line.
+  package private(set) var programStart = 0
+  /// Whether a line has named a test that begins.
+  package private(set) var namesTests = false
   package private(set) var currentName = ""
   /// The group of the current test, if a reader gives it another name than the test's.
   package var currentGroup = ""
@@ -55,6 +76,17 @@ package struct TesterOutput: Hashable, Sendable {
   /// The line of the first failure that is a violation of safety.
   package var lineOfDamage: Int? {
     failures.first { failure in Self.damagePhrases.contains { failure.message?.contains($0) == true } }?.line
+  }
+
+  /// Whether the runner has summed up its tests, and prints nothing between those that pass, as `go test` without `-v`.
+  package var hidesBoundaries: Bool { hasSummary && !namesTests && !showsProgress }
+
+  /// Whether the lines of several tests may alternate.
+  package var mayRunInParallel: Bool { pausedCount > 1 || prefixes?.mayRunThreads == true && !showsProgress }
+
+  private struct MarkedFailure: Hashable {
+    let mark: UInt8
+    let group: String
   }
 
   private enum Stage: Hashable {
@@ -75,15 +107,32 @@ package struct TesterOutput: Hashable, Sendable {
   /// The latest message of the running test, which becomes the failure message if `--- FAIL` follows.
   private var note: Failure?
   private var earlierNote: Failure?
+  /// The failure that each earlier subtest of the running test would be; Go gives their verdicts at its end.
+  private var subtests: [String: Failure] = [:]
+  /// The test of the latest `--- FAIL`.
+  private var latestVerdict = ""
+  private var pausedCount = 0
+  private var hasSummary = false
+  private var showsProgress = false
+  /// The groups of the first tests whose marks show a failure; their names follow at the end.
+  private var markedFailures: [MarkedFailure] = []
   private var frameworks = TestFrameworks()
+  private var prefixes: RunnerPrefixes?
 
   /// - Parameter expectsTests: whether to look for failures before any test has begun, which costs time on every line.
-  package init(expectsTests: Bool = false) { isActive = expectsTests }
+  package init(expectsTests: Bool = false) {
+    isActive = expectsTests
+    prefixes = expectsTests ? RunnerPrefixes() : nil
+  }
 
   /// - Parameter wasIndented: whether blanks were removed from the beginning of the line.
   @discardableResult
   package mutating func consider(_ bytes: Span<UInt8>, line: Int, wasIndented: Bool = false) -> LineKind {
+    latestBoundary = nil
+    programStart = 0
     var kind = kind(of: bytes, line: line, wasIndented: wasIndented)
+    if kind == .other, let prefix = prefixes?.prefix(of: bytes) { take(prefix) }
+    if kind == .other, isActive, Self.isSummary(bytes) { hasSummary = true }
     if kind == .other, isActive, frameworks.mayConcern(bytes), considerFrameworks(bytes, line: line) {
       kind = .tester
     }
@@ -109,17 +158,44 @@ package struct TesterOutput: Hashable, Sendable {
     stage = .concluded(lacksMessage: true)
   }
 
+  private mutating func take(_ prefix: RunnerPrefixes.Prefix) {
+    programStart = prefix.end
+    if let test = prefix.test { return begin(test[...], .idle) }
+    latestBoundary = prefix.marks.isEmpty ? .result : .progress
+    if !prefix.marks.isEmpty { showsProgress = true }
+    for mark in prefix.marks {
+      let isFailure = mark.isOne(of: "FE") && markedFailures.count < Self.failureMaximum
+      if isFailure { markedFailures.append(MarkedFailure(mark: mark, group: currentGroup)) }
+      currentGroup = ""
+    }
+  }
+
+  /// Whether the line is the last of `go test`, or Maven's count of several tests.
+  private static func isSummary(_ bytes: Span<UInt8>) -> Bool {
+    let isVerdict = bytes.count == 4 && (bytes.matches("PASS") || bytes.matches("FAIL"))
+    let count = bytes.matches("[INFO] ") ? 7 : 0
+    let countsSeveral = bytes.matches("Tests run: ", at: count) && !bytes.matches("1,", at: count + 11)
+    return isVerdict || bytes.matches("ok  \t") || countsSeveral
+  }
+
   /// Returns whether the line reports a failure, or its reason.
   private mutating func considerFrameworks(_ bytes: Span<UInt8>, line: Int) -> Bool {
     let text = bytes.extracting(first: Self.lengthMaximum).decoded.trimmed
     guard !text.isEmpty, let report = frameworks.consider(text, line: line) else { return false }
-    let found = Failure(
-      test: Redaction.quotation(report.test), group: "", line: report.line,
+    var found = Failure(
+      test: Redaction.quotation(report.test), group: report.test, line: report.line,
       message: report.reason.map(Redaction.quotation))
     countsPasses = false
     if let place = failures.lastIndex(where: { $0.message == nil && ["", found.test].contains($0.test) }) {
+      if !failures[place].test.isEmpty { found.group = failures[place].group }
       failures[place] = found
     } else if !failures.contains(where: { $0.test == found.test }) {
+      if report.test == currentName {
+        found.group = currentGroup
+      } else if let place = markedFailures.firstIndex(where: { $0.mark == report.mark }) {
+        let group = markedFailures.remove(at: place).group
+        if !namesTests || !group.isEmpty { found.group = group }
+      }
       record(found)
     }
     return true
@@ -141,7 +217,7 @@ package struct TesterOutput: Hashable, Sendable {
       String(decoding: $0.prefix(Self.lengthMaximum), as: UTF8.self)
     }
     let text = whole.trimmed
-    if let kind = considerBeginning(text) { return kind }
+    if considerBeginning(text) { return .tester }
     let isIndented = wasIndented || whole.first?.isWhitespace == true
     return isActive && considerOutcome(text, isIndented: isIndented, line: line) ? .tester : .other
   }
@@ -156,24 +232,50 @@ package struct TesterOutput: Hashable, Sendable {
     return Platform.firstOffset(of: "apply error", in: head) != nil
   }
 
-  private mutating func considerBeginning(_ text: Substring) -> LineKind? {
-    if let name = text.after("=== RUN ") {
-      begin(name.trimmed, .announced)
-      return .beginsTest
+  private mutating func considerBeginning(_ text: Substring) -> Bool {
+    if let name = text.after("=== RUN ")?.trimmed {
+      begin(name, .announced)
+      return true
+    }
+    if text.hasPrefix("=== PAUSE ") {
+      pausedCount += 1
+      return true
+    }
+    if let name = (text.after("=== CONT ") ?? text.after("=== NAME "))?.trimmed {
+      resume(name, afterPause: pausedCount > 0 && text.hasPrefix("=== CONT "))
+      return true
     }
     guard text.hasPrefix("Test (") || text.hasPrefix("Test: "), let colon = text.firstRange(of: ": "),
       let dots = text.firstRange(of: "..."), colon.upperBound <= dots.lowerBound
-    else { return nil }
+    else { return false }
     let part = text[..<colon.lowerBound].dropFirst(4).trimmed
     // The lab's banner names a part such as `(3A)`.
     isLabOutput = isLabOutput || part.count == 4 && part.dropFirst().first?.isNumber == true
-    guard stage != .announced else { return .tester }
+    guard stage != .announced else { return true }
     let description = text[colon.upperBound..<dots.lowerBound].trimmed
     begin(part.isEmpty ? description : "\(part.dropFirst().dropLast()): \(description)", .running)
-    return .beginsTest
+    return true
+  }
+
+  /// Go names a test again before its next message, if another has printed in between.
+  private mutating func resume(_ name: Substring, afterPause: Bool) {
+    if afterPause { return begin(name, .announced) }
+    keepSubtest()
+    currentName = String(name)
+    note = nil
+    earlierNote = nil
+  }
+
+  private mutating func keepSubtest() {
+    guard currentName.contains("/"), subtests.count < Self.subtestMaximum else { return }
+    subtests[currentName] = note ?? failure(nil, line: 0)
   }
 
   private mutating func begin(_ name: Substring, _ stage: Stage) {
+    let isSubtest = stage == .announced && name.contains("/")
+    if isSubtest { keepSubtest() } else { subtests = [:] }
+    latestBoundary = isSubtest ? .subtest : .test
+    namesTests = true
     currentName = String(name)
     currentGroup = String(name)
     self.stage = stage
@@ -185,17 +287,25 @@ package struct TesterOutput: Hashable, Sendable {
   private mutating func considerOutcome(_ text: Substring, isIndented: Bool, line: Int) -> Bool {
     if text.contains("... Passed --") {
       isLabOutput = true
+      latestBoundary = .result
       if stage == .running {
         passedCount = passedCount + 1
         stage = .passed
       }
     } else if text.hasPrefix("--- PASS: ") {
+      latestBoundary = .result
       if stage == .announced {
         passedCount = passedCount + 1
         stage = .idle
       }
     } else if let verdict = text.after("--- FAIL: ") {
-      conclude(String(verdict.prefix { $0 != " " }), line: line)
+      latestBoundary = .result
+      let test = String(verdict.prefix { $0 != " " })
+      if isIndented, test.contains("/") {
+        conclude(subtest: test, line: line)
+      } else {
+        conclude(test, line: line)
+      }
     } else if let message = text.after("Fatal: ")
       ?? text.firstRange(of: "apply error: ").map({ text[$0.lowerBound...] })
     {
@@ -250,13 +360,30 @@ package struct TesterOutput: Hashable, Sendable {
   }
 
   private mutating func conclude(_ test: String, line: Int) {
+    keepSubtest()
     // The race detector fails a test after the tester has passed it.
     if stage == .passed { passedCount -= 1 }
     let lacksMessage = stage != .failed && note == nil
     if stage != .failed { record(note ?? failure(nil, line: line)) }
     changeLatest { $0.test = test }
+    latestVerdict = test
     stage = .concluded(lacksMessage: lacksMessage)
     note = nil
+  }
+
+  /// A test that fails through its subtest is no further failure.
+  private mutating func conclude(subtest test: String, line: Int) {
+    var found = subtests[test] ?? failure(nil, line: line)
+    found.test = test
+    if found.message == nil { found.line = line }
+    if test.hasPrefix(latestVerdict + "/") {
+      let hasOwnMessage = found.message != nil
+      changeLatest { if hasOwnMessage || $0.message == nil { $0 = found } else { $0.test = test } }
+    } else {
+      record(found)
+    }
+    latestVerdict = test
+    stage = .concluded(lacksMessage: found.message == nil)
   }
 
   private mutating func record(_ failure: Failure) {

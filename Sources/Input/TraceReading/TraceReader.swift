@@ -56,6 +56,8 @@ public struct ReadingTally: Hashable, Sendable {
 
   /// The tests that the input reports.
   package var tests = TesterOutput()
+  /// The first run that was told from the one before it only by the servers' states.
+  package var unmarkedRun: UnmarkedRun?
   package var repeatedRecords = RepeatedRecords()
   /// The lines about applying, committing or voting that a user's mapping does not read.
   package var unreadSteps = UnreadSteps()

@@ -9,10 +9,10 @@ extension ClusterWarning {
       !traces.allSatisfy { $0.hasPrefix("Test") } || !test.hasPrefix("Test")
         || traces.contains { $0.hasPrefix(test + ".") || $0.hasPrefix(test + "-") }
     }
-    let printed = files.filter(\.format.isTesterOutput).flatMap { $0.tally.tests.failures.map(\.test) }
+    let printed = files.filter(\.format.isTesterOutput).flatMap { $0.tally.tests.failures.map(\.function) }
     return files.flatMap { file in
       let failures = file.tally.tests.failures.filter { failure in
-        if file.format.isTesterOutput { return belongsToTrace(failure.test) }
+        if file.format.isTesterOutput { return belongsToTrace(failure.function) }
         if file.format.name == InputFormat.native.name {
           return printed.isEmpty || !printed.contains(where: belongsToTrace)
         }

@@ -28,7 +28,7 @@ package struct TestedRun: Sendable {
       var placedCount = 0
       for failure in output.tests.failures {
         // Of the traces of a repeated test, any may be the one that failed.
-        let named = own.filter { traces[$0].contains { isName($0, of: failure.test) } }
+        let named = own.filter { traces[$0].contains { isName($0, of: failure.function) } }
         guard named.count == 1 else { continue }
         runs[named[0]].testerOutput = output.path
         placedCount += 1
@@ -93,7 +93,7 @@ package struct TestedRun: Sendable {
       var nearest = zip(fitting, depths).filter { $1 == deepest }.map(\.0)
       if nearest.count > 1 {
         nearest = nearest.filter { output in
-          output.tests.failures.contains { failure in names.contains { isName($0, of: failure.test) } }
+          output.tests.failures.contains { failure in names.contains { isName($0, of: failure.function) } }
         }
       }
       return nearest.count == 1 ? nearest[0].path : nil

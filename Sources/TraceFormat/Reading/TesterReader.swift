@@ -21,8 +21,8 @@ struct TesterReader: TraceReader {
   /// Whether the first bytes of a file show a test.
   static func recognizes(_ prefix: [UInt8]) -> Bool {
     var tests = TesterOutput(expectsTests: true)
-    let kinds = prefix.split(separator: UInt8(ascii: "\n")).map { tests.consider(Array($0).span, line: 0) }
-    return tests.isLabOutput || kinds.contains(.beginsTest)
+    for line in prefix.split(separator: UInt8(ascii: "\n")) { tests.consider(line.span, line: 0) }
+    return tests.isLabOutput || tests.namesTests
       || tests.failures.contains { $0.test.hasPrefix("Test") }
   }
 

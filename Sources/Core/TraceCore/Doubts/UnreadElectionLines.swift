@@ -34,6 +34,10 @@ package struct UnreadElectionLines: Hashable, Sendable {
     case openNumbering(firstIndex: Int)
     /// The line names no server, and repeats the win of a term.
     case mergedServers
+    /// The servers start again empty, and nothing shows that another test begins.
+    case unmarkedRun
+    /// A server loses its state while the tester may be running several tests at once.
+    case parallelTests
     /// A tester reports a violation of safety.
     case reportedDamage
     /// The line is likely a vote, and none was checked.

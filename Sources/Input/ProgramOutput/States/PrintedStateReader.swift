@@ -9,8 +9,6 @@
 package struct PrintedStateReader: TraceReader {
   /// A batch ends after this many bytes, because each event holds a whole log.
   private static let batchLength = 64 << 10
-  /// The records that are searched for the next one of each server.
-  private static let lookahead = 500
 
   package private(set) var dialect = SourceDialect()
   package private(set) var tally = ReadingTally()
@@ -24,11 +22,13 @@ package struct PrintedStateReader: TraceReader {
   private var stopped: Set<LineOwner> = []
   /// The term of each server's campaign, as long as it is a candidate.
   private var campaigns: [LineOwner: Int] = [:]
-  private var tests = SuccessiveClusters()
-  private var followsHeading = false
+  private let runs: RunDivision
+  /// The servers of the runs before the current one; only those of the previous run are kept, because they may still print.
+  private var formerServers: Set<LineOwner> = []
+  /// Whether a test has failed after a start that no line of the tester announces.
+  private var failsInUnannouncedRun = false
+  private var hasEnded = false
   private var decisionCount = 0
-  /// Whether the only server of the file went back to its first term, which the other files may do too.
-  private var mayHideRun = false
   private var notebook = StateNotebook()
   private var supplements = StateSupplements()
   /// The field for which the latest line is refused, if one is to blame.
@@ -41,6 +41,7 @@ package struct PrintedStateReader: TraceReader {
     self.names = names
     file = names.symbols.file(lines.name)
     nameOfFile = ServerName.number(ofPath: lines.name).map(String.init)
+    runs = RunDivision(names.symbols)
     dialect.isDrafted = true
     tally.tests = TesterOutput(expectsTests: true)
     tally.printedStates = PrintedStateNotes()
@@ -54,12 +55,15 @@ package struct PrintedStateReader: TraceReader {
       let position = SourcePosition(file: symbols.file(name), line: UInt32(clamping: line))
       symbols.run.habits.ruleOut(.compactsSilently, by: position)
     }
-    defer { dialect.isGuess = states.isGuess || mayHideRun }
+    defer { dialect.isGuess = states.isGuess || runs.mayHideRun || lineOfOverlap != nil }
     let lines = lines
     var length = 0
     do throws(ReadingError) {
       while length < Self.batchLength {
-        guard let line = try lines.next() else { return false }
+        guard let line = try lines.next() else {
+          noteDoubtsAboutRuns()
+          return false
+        }
         let before = events.count
         // Looking ahead moves the buffer.
         let bytes = lines.withBytes(of: line) { $0.copied }
@@ -80,16 +84,37 @@ package struct PrintedStateReader: TraceReader {
     return true
   }
 
-  private mutating func read(_ text: PrintedValue, _ line: LineReader.Line, into events: inout [TraceEvent])
+  /// The first line that may be of another test than its server's previous one.
+  private var lineOfOverlap: Int? { tally.tests.mayRunInParallel ? runs.lineOfSetback : nil }
+
+  /// Only the runner's last line may show that it prints nothing between two tests.
+  private mutating func noteDoubtsAboutRuns() {
+    tally.unmarkedRun = runs.unannounced ?? runs.remarked
+    guard !hasEnded else { return }
+    hasEnded = !lines.isGrowing
+    guard hasEnded else { return }
+    if let line = lineOfOverlap { return tally.unreadElectionLines.add(.parallelTests, line: line) }
+    let isExplained = tally.tests.hidesBoundaries && !failsInUnannouncedRun
+    if let run = runs.unannounced, !isExplained {
+      tally.unreadElectionLines.add(.unmarkedRun, line: run.line)
+    }
+  }
+
+  private mutating func read(_ whole: PrintedValue, _ line: LineReader.Line, into events: inout [TraceEvent])
     throws(ReadingError)
   {
     let place = lines.unwrapping.line(of: line.number)
+    let failedCount = tally.tests.failedCount
     let kind = tally.tests.consider(
-      text.bytes.span, line: line.number, wasIndented: text.bytes.startIndex > 0)
-    if kind == .beginsTest { return tally.tests.currentGroup = tests.begin(tally.tests.currentName, symbols) }
-    var records = states.finder.records(in: text).map {
-      states.completed($0.named(lines.origin, orElse: nameOfFile))
+      whole.bytes.span, line: line.number, wasIndented: whole.bytes.startIndex > 0)
+    if tally.tests.failedCount > failedCount, runs.isUnannounced { failsInUnannouncedRun = true }
+    if let boundary = tally.tests.latestBoundary {
+      runs.note(boundary, test: tally.tests.currentName)
+      if kind == .tester { return }
     }
+    let start = tally.tests.programStart
+    let text = start == 0 ? whole : PrintedValue(whole.bytes.dropFirst(start))
+    var records = Self.records(in: text, from: lines.origin, orElse: nameOfFile, states)
     if states.hasFragments, records.count == 1, records[0].isFragment {
       tally.printedStates?.noteOtherLine(place)
       return
@@ -112,15 +137,12 @@ package struct PrintedStateReader: TraceReader {
     }
     if let unreadKey { tally.unreadElectionLines.add(.unreadField(key: unreadKey), line: place) }
     if !line.isTerminated, !records.isEmpty { dropLastValue(of: &records, in: text, at: place) }
-    if records.isEmpty, !text.bytes.span.byte(0).isOne(of: "#/"), RaftWords.occur(in: text.bytes.span) {
+    let isRemark = records.isEmpty && tally.tests.latestBoundary == nil
+    if isRemark, !text.bytes.span.byte(0).isOne(of: "#/"), RaftWords.occur(in: text.bytes.span) {
       tally.printedStates?.noteOtherLine(place)
     }
-    if beginsRun(records) {
-      tests.begin("from line \(place)", symbols)
-      servers = [:]
-    }
-    if records.isEmpty, !servers.isEmpty, RepeatedRuns.isHeading(text.bytes.span) { followsHeading = true }
-    let owners = records.map { owner(of: $0) }
+    if isRemark { runs.consider(text.bytes.span) }
+    let owners = owners(of: records[...], at: place)
     for (record, owner) in zip(records, owners) {
       campaigns[owner] = record.role == .candidate ? record[.term] : nil
     }
@@ -164,27 +186,37 @@ package struct PrintedStateReader: TraceReader {
     records = []
   }
 
-  /// Whether a line is in the first term after a heading, or all servers go back to an earlier term from here on.
-  private mutating func beginsRun(_ records: [StateRecord]) -> Bool {
-    guard let first = records.first else { return false }
-    defer { followsHeading = false }
-    guard let term = first[.term], term <= 1, !first.namesRestart else { return false }
-    if followsHeading, first[.commitIndex].mayBeAtMost(0), !continuesRun(first) { return true }
-    guard term < servers[owner(of: first)]?.record[.term] ?? term else { return false }
-    if servers.count == 1 { mayHideRun = true }
-    var falls: [LineOwner: Bool] = [:]
-    let later = StateSample(lines, states.finder, recordMaximum: Self.lookahead).records.map(states.completed)
-    for record in records + later {
-      let owner = owner(of: record)
-      guard falls[owner] == nil, let before = servers[owner]?.record[.term], before > 0 else { continue }
-      falls[owner] = record[.term].map { $0 < before }
+  private static func records(
+    in text: PrintedValue, from origin: LineOrigin, orElse name: String?, _ states: PrintedStates
+  ) -> [StateRecord] {
+    states.finder.records(in: text).map { states.completed($0.named(origin, orElse: name)) }
+  }
+
+  /// Gives the records of one line to their runs.
+  private mutating func owners(of records: ArraySlice<StateRecord>, at place: Int) -> [LineOwner] {
+    guard let first = records.first else { return [] }
+    let repeatsState = runs.followsSign && continuesRun(first)
+    if runs.begin(at: first, line: place, repeatsState: repeatsState, ahead: { linesAhead(from: records) }) {
+      for owner in formerServers {
+        servers[owner] = nil
+        campaigns[owner] = nil
+      }
+      formerServers = Set(servers.keys)
     }
-    return falls.count > 1 && falls.values.allSatisfy(\.self)
+    let groups = records.map { runs.place($0, line: place) { linesAhead(from: []) } }
+    tally.tests.currentGroup = runs.name
+    return zip(records, groups).map { owner(of: $0, in: $1) }
+  }
+
+  private func linesAhead(from records: ArraySlice<StateRecord>) -> LinesAhead {
+    LinesAhead(records, lines, tally.tests) { [states, nameOfFile] in
+      Self.records(in: $0, from: $1, orElse: nameOfFile, states)
+    }
   }
 
   /// Whether a record has the vote or the entries of its server's previous one, so that the line before it is no heading.
   private func continuesRun(_ record: StateRecord) -> Bool {
-    guard let previous = servers[owner(of: record)]?.record, previous[.term] == record[.term],
+    guard let previous = servers[owner(of: record, in: runs.group)]?.record, previous[.term] == record[.term],
       previous.value(.vote) == record.value(.vote), record.role != .candidate
     else { return false }
     let hasVote = record.value(.vote)?.serverName.flatMap(states.server) != nil
@@ -194,12 +226,12 @@ package struct PrintedStateReader: TraceReader {
     return keepsStanding && (hasVote || hasEntries) || keepsLog && hasEntries
   }
 
-  private func owner(of record: StateRecord) -> LineOwner {
+  private func owner(of record: StateRecord, in run: GroupID?) -> LineOwner {
     let named = record.value(.group).map { name in
-      symbols.group(tests.latest.map { "\(symbols[$0]) \(name.text)" } ?? name.text)
+      symbols.group(run.map { "\(symbols[$0]) \(name.text)" } ?? name.text)
     }
     return LineOwner(
-      server: names.server(record.server ?? ""), group: named ?? tests.latest ?? TraceSymbols.defaultGroup)
+      server: names.server(record.server ?? ""), group: named ?? run ?? TraceSymbols.defaultGroup)
   }
 
   private mutating func read(

@@ -22,7 +22,7 @@ package final class PrintedStates {
   var printsPreVotes = false
   /// The servers that lead each term, if each has a file of its own.
   private(set) var leaders: [Int: Set<String>] = [:]
-  /// Whether a field may mean something else, or servers of an earlier test may still print.
+  /// Whether a field may mean something else.
   private(set) var isGuess = false
   private(set) var servers: Set<String> = []
   private(set) var votes = PrintedVotes()
@@ -153,8 +153,8 @@ package final class PrintedStates {
     if let (file, line) = places.first, let cause = doubt(about: found, logs: entries) {
       doubt = (cause, file, line)
     }
-    let hasSeveralTests = samples.contains { $0.testCount > 1 }
-    if roleCodes != nil || hasSeveralTests || mayMisread(records) { isGuess = true }
+    let hasSeveralTests = samples.contains { $0.testCount > 1 || $0.records.runNumbers.last.isKnownAbove(0) }
+    if roleCodes != nil || mayMisread(records) { isGuess = true }
 
     voters = PrintedVoters(records, self, isOfOneCluster: !hasSeveralTests)
     progress = PrintedProgress(records, servers: servers)

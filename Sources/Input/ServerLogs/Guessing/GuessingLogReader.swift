@@ -162,13 +162,22 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private mutating func read(
     _ bytes: Span<UInt8>, _ hit: BlockScan.Hit, isTerminated: Bool, into events: inout [TraceEvent]
   ) {
-    switch tally.tests.consider(bytes, line: latestLine) {
-    case .beginsTest: return beginCluster()
+    let kind = tally.tests.consider(bytes, line: latestLine)
+    switch tally.tests.latestBoundary {
+    case .test?, .subtest?: beginCluster(named: tally.tests.currentName)
+    case .progress? where !servers.isEmpty: beginCluster(named: "from line \(lineOfFile)")
+    case .result?: runs.noteResult()
+    case .progress?, nil: break
+    }
+    switch kind {
     case .tester:
       if Platform.firstOffset(of: "... Passed", in: bytes) != nil { isBetweenTests = true }
       guard let start = tally.tests.startOfLoggedMessage(in: bytes) else { return }
       read(message: bytes.extracting(start...), hit, isTerminated: isTerminated, into: &events)
-    case .other: read(message: bytes, hit, isTerminated: isTerminated, into: &events)
+    case .other:
+      let start = tally.tests.programStart
+      guard start == 0 || start < bytes.count else { return }
+      read(message: bytes.extracting(start...), hit, isTerminated: isTerminated, into: &events)
     }
   }
 
@@ -260,7 +269,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     guard !match.rule.events.isEmpty else { return }
     if isBetweenTests {
       guard match.rule.events[0].name == .roleChanged, match.rule.role == .leader else { return }
-      beginCluster()
+      beginCluster(named: tally.tests.currentName)
     }
     guard !logs.habits.lacksServers, let server = owners.server(of: match, source: lines.origin.source) else {
       record.hasServer = false
@@ -368,10 +377,10 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
   }
 
-  private mutating func beginCluster() {
+  private mutating func beginCluster(named name: String) {
     // Another file may hold another run of the same test.
     let origin = symbols.fileNames.count > 1 ? " in \(lines.name)" : ""
-    tally.tests.currentGroup = testClusters.begin(tally.tests.currentName, suffix: origin, symbols)
+    tally.tests.currentGroup = testClusters.begin(name, suffix: origin, symbols)
     endCluster()
     isBetweenTests = false
     killed.beginCluster(keepingAllTerms: true)
@@ -383,7 +392,11 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         by: event, line, of: owner.server,
         in: guessedServers[owner]?.standing ?? servers[owner]?.standing ?? RepeatedRuns.Standing())
     else { return false }
-    testClusters.begin("run \(runs.count)", symbols)
+    tally.tests.currentGroup = testClusters.begin("run \(runs.count)", symbols)
+    if !runs.isAnnounced, tally.unmarkedRun == nil {
+      let term = servers.values.map(\.term).max() ?? 0
+      tally.unmarkedRun = UnmarkedRun(line: lineOfFile, lostTerm: Int(clamping: term), losesCommits: false)
+    }
     if servers.values.contains(where: { $0.term > 1 }) {
       tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? lineOfFile
     }

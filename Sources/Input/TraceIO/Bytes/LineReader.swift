@@ -65,9 +65,11 @@ public final class LineReader {
   private var failure: ReadingError?
 
   /// A number of unread lines and their bytes.
-  struct Cursor {
+  package struct Cursor {
     fileprivate(set) var count = 0
-    fileprivate(set) var length = 0
+    package fileprivate(set) var length = 0
+
+    package init() {}
   }
 
   private struct Mark {
@@ -130,7 +132,7 @@ public final class LineReader {
   }
 
   /// Passes on the unread line at a cursor, and moves only the cursor; false at the end, or if the line is too long.
-  func peek(at cursor: inout Cursor, _ body: (Span<UInt8>, LineOrigin) -> Void) -> Bool {
+  package func peek(at cursor: inout Cursor, _ body: (Span<UInt8>, LineOrigin) -> Void) -> Bool {
     var end = newline(after: cursor.length)
     while end == nil {
       let searched = unread.count

@@ -7,6 +7,7 @@ enum Wrapper {
   case journal(JournalEntries.Mode)
   case jsonLines(JSONLines)
   case cloudWatchText
+  case goTest
   case prefix(LinePrefix)
   /// A pretty-printer has spread values over several lines.
   case indentation
@@ -17,7 +18,7 @@ enum Wrapper {
   var isPerLine: Bool {
     switch self {
     case .document, .table, .csv, .journal: false
-    case .jsonLines, .cloudWatchText, .prefix, .indentation, .fieldLines: true
+    case .jsonLines, .cloudWatchText, .goTest, .prefix, .indentation, .fieldLines: true
     }
   }
 
@@ -40,7 +41,7 @@ enum Wrapper {
     case .document(let layout, _): layout == .envelopes
     case .csv, .cloudWatchText: true
     case .jsonLines(let lines): lines.isSearchResult
-    case .table, .journal, .prefix, .indentation, .fieldLines: false
+    case .table, .journal, .goTest, .prefix, .indentation, .fieldLines: false
     }
   }
 
@@ -53,6 +54,7 @@ enum Wrapper {
     case .journal(let mode): return JournalEntries(input, mode: mode)
     case .jsonLines(let lines): return LineEntries(input, unwrap: lines.unwrap)
     case .cloudWatchText: return LineEntries(input, unwrap: CloudWatchText.unwrap)
+    case .goTest: return GoTestEntries(input)
     case .indentation: return IndentedValues(input)
     case .fieldLines: return FieldLines(input)
     case .prefix(let prefix):

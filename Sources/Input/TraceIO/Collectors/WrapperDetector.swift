@@ -31,6 +31,7 @@ package struct WrapperDetector {
     let sample = Self.firstLines(of: prefix)
     if isOutermost, let mode = JournalEntries.Mode(sample: sample) { return .journal(mode) }
     guard !prefix.prefix(64).contains(0), !Self.isClusterDump(prefix) else { return nil }
+    if GoTestEntries.occur(in: sample) { return .goTest }
     if isOutermost, let layout = documentLayout(prefix, sample) { return .document(layout) }
     if CloudWatchText.occurs(in: sample), !isClaimed(prefix, .described) { return .cloudWatchText }
     if isOutermost, let wrapper = table(prefix) ?? arrayBelowTitle(prefix, sample),

@@ -5,7 +5,8 @@ import TraceFormat
 extension InputAccount {
   /// The remarks that qualify the verdict.
   package var qualifications: [String] {
-    [guessRemark, excerpt, separateRuns, namedFields, unreadSteps].compactMap { $0 } + printedStates
+    [guessRemark, excerpt, separateRuns, unmarkedRun, namedFields, unreadSteps].compactMap { $0 }
+      + printedStates
       + unreadRecords
       + stepSamples
       + exceptions
@@ -65,7 +66,24 @@ extension InputAccount {
 
   private var separateRuns: String? {
     guard report.guess != nil, groups.contains(where: \.history.isReplaced) else { return nil }
-    return "All servers seem to start anew, so each lifetime was checked by itself."
+    return "All servers seem to start anew, so each lifetime was checked by itself. "
+      + "If this is one run, they lost their state in a restart, which violates Raft."
+  }
+
+  private var unmarkedRun: String? {
+    if case .unreadElectionLines(_, _, let lines)? = report.reservation, lines.firstCause == .unmarkedRun {
+      return nil
+    }
+    guard !report.findsViolation, let input = context.inputs.first(where: { $0.tally.unmarkedRun != nil }),
+      let run = input.tally.unmarkedRun
+    else { return nil }
+    let place = "\(LinePlaces(context.symbols).name(input.file)):\(run.line)"
+    let advice =
+      input.tally.tests.hidesBoundaries
+      ? " To be sure, let the runner name each test, as go test -v does." : ""
+    return
+      "The servers start again empty at \(place), probably for another test, so each part was checked by itself. "
+      + run.readingAsOneRun + advice
   }
 
   var namedFields: String? {

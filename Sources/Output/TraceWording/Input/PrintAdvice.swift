@@ -39,7 +39,8 @@ extension InputAccount {
     switch report.reservation {
     case nil: break
     case .noLeaderGuessed?, .unusedPromise?: return "For a verdict"
-    case .unreadElectionLines(_, _, let lines)?: return lines.firstCause == .truncated ? nil : "For a verdict"
+    case .unreadElectionLines(_, _, let lines)?:
+      return [.truncated, .unmarkedRun, .parallelTests].contains(lines.firstCause) ? nil : "For a verdict"
     default: return nil
     }
     guard report.showsLeader else { return "For a verdict" }

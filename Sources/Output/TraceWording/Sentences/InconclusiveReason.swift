@@ -94,6 +94,14 @@ package struct InconclusiveReason {
   private init(_ reservation: CheckReport.Reservation, _ context: ReportContext) {
     let symbols = context.symbols
     switch reservation {
+    case .unreadElectionLines(_, let file, let lines) where lines.firstCause == .unmarkedRun:
+      let loss = context.inputs.first { $0.file == file }?.tally.unmarkedRun.map { " " + $0.readingAsOneRun }
+      self.init(
+        "undecidedLifetime", Self.clause(.unmarkedRun, count: 1, nil),
+        at: Place(file: file, line: lines.firstLine),
+        detail:
+          "\(Self.advice(.unmarkedRun))\(loss ?? "") If it is several runs, print a heading such as “Run 2” before each."
+      )
     case .unreadElectionLines(let count, let file, let lines):
       let records = context.inputs.first { $0.file == file }?.tally.unreadRecords.kinds.first {
         $0.firstLine == lines.firstLine
@@ -226,7 +234,7 @@ package struct InconclusiveReason {
     let separation = takesHeaders ? "begin each with a header" : "check each by itself"
     let proof = symbols.run.declaresEveryStep ? "" : ": pass \(EveryStep.option) to see the proof"
     self.init(
-      "undecidedLifetime", "either restarts lost state, or the trace holds several runs",
+      "undecidedLifetime", Self.clause(.unmarkedRun, count: 1, nil),
       at: Place(file: symbols[line.file], line: Int(line.line)),
       detail:
         "shows \(sentences.name(first.server)) starting again, and no server is shown to keep its state. "
@@ -346,6 +354,8 @@ package struct InconclusiveReason {
     case .disputedField(let key): "two copies of an entry differ in the field \(quoted(key))"
     case .openNumbering(let first): "there is a violation if the program's first entry has index \(first)"
     case .mergedServers: "several servers may have been taken for one"
+    case .unmarkedRun: "either restarts lost state, or the trace holds several runs"
+    case .parallelTests: "several tests may have run at the same time"
     case .reportedDamage: "the tester saw a violation that the lines do not show"
     case .uncheckedVote where records?.showSecondVote == true:
       "a line that was not checked seems to show a second vote"
@@ -409,6 +419,10 @@ package struct InconclusiveReason {
     case .mergedServers:
       "repeats the win of a term, and no server's name was found in it. "
         + "Say where the name is, as in --trust-guess --line 'any=[{server}]'."
+    case .unmarkedRun: "shows the servers starting again empty. Each part by itself shows no violation."
+    case .parallelTests:
+      "may be of another test than its server's previous line. Run the tests one at a time, "
+        + "with --test-threads=1 for cargo test or -parallel 1 for go test."
     case .reportedDamage: "reports it."
     case .uncheckedVote, .uncheckedLogStep: "is the likeliest such line."
     case .noServer:

@@ -65,7 +65,11 @@ package struct RunStory {
     let diagnosis = context.diagnosis(of: report)
     let words = StatisticsSentences(context)
     alsoViolatedLabel = report.alsoViolatedLabel
-    let failed = diagnosis.warnings.filter { $0.kind == .testFailed }
+    var failed = diagnosis.warnings.filter { $0.kind == .testFailed }
+    // A short report has room only for the first failures.
+    if let group = diagnosis.story?.group {
+      failed = failed.filter { $0.group == group } + failed.filter { $0.group != group }
+    }
     failures = failed.map { warning in
       let isInHeadline = failed.count == 1 && diagnosis.story == nil && report.suspicion == nil
       let reason = warning.testerMessage.map { "The tester says “\(words.escaped($0))”." }

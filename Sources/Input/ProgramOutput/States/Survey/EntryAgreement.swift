@@ -4,6 +4,7 @@
 struct EntryAgreement {
   private struct Identity: Hashable {
     let key: String
+    let run: Int
     let place: Int
     let term: Int?
     let command: PayloadHash?
@@ -23,11 +24,13 @@ struct EntryAgreement {
 
   /// - Parameter record: the number of the entry's record in the sample.
   mutating func add(
-    _ fields: [PrintedValue.Item], of entry: EntryLayout.Entry, at place: Int, server: String?, record: Int
+    _ fields: [PrintedValue.Item], of entry: EntryLayout.Entry, at place: Int, run: Int, server: String?,
+    record: Int
   ) {
     for field in fields {
       let identity = Identity(
-        key: field.name ?? "", place: entry.index ?? place, term: entry.term, command: entry.command)
+        key: field.name ?? "", run: run, place: entry.index ?? place, term: entry.term, command: entry.command
+      )
       let text = field.value.commandText
       var tally = tallies[identity.key] ?? Tally()
       defer { tallies[identity.key] = tally }

@@ -67,6 +67,7 @@ struct EntrySurvey {
   }
 
   private mutating func learnCommandKeys(from newEntries: [NewEntry], in records: [StateRecord]) {
+    let runs = records.runNumbers
     for new in newEntries {
       let fields = logs.layout.unknownFields(of: new.printed)
       guard !fields.isEmpty else { continue }
@@ -74,7 +75,8 @@ struct EntrySurvey {
       let record = records[new.record]
       let hasKnownPlace = entry.index != nil || record[.logOffset].mayBeAtMost(0)
       guard hasKnownPlace else { continue }
-      agreement.add(fields, of: entry, at: new.place, server: record.server, record: new.record)
+      agreement.add(
+        fields, of: entry, at: new.place, run: runs[new.record], server: record.server, record: new.record)
     }
     logs.layout.commandKeys = agreement.commandKeys
   }

@@ -47,12 +47,13 @@ struct StateSample {
       total += line.count + 1
       let bytes = preview.withBytes(of: line) { $0.copied }
       let kind = tests.consider(bytes.span, line: 0)
-      if kind == .beginsTest { testCount += 1 }
-      guard kind != .beginsTest else { continue }
-      let found = finder.records(in: PrintedValue(bytes[...])).filter { !$0.isTorn }
+      if tests.latestBoundary?.beginsTest == true { testCount += 1 }
+      guard kind == .other || tests.latestBoundary == nil else { continue }
+      let found = finder.records(in: PrintedValue(bytes.dropFirst(tests.programStart))).filter { !$0.isTorn }
       // Go's `t.Logf` prints a state as a message of the tester.
       if kind == .tester, !found.contains(where: \.isState) { continue }
-      if !found.contains(where: \.isState), bytes.first?.isOne(of: "#/") == false,
+      if !found.contains(where: \.isState), tests.latestBoundary == nil,
+        bytes.first?.isOne(of: "#/") == false,
         RaftWords.mayShowLeader(bytes.span) || RaftWords.mentionsCheckedStep(bytes.span)
       {
         hasOtherSteps = true
@@ -117,6 +118,21 @@ struct StateSample {
       similar[0].hasList ? nil : .log,
     ]
     return !suggested.isEmpty && missing.allSatisfy { $0.map(suggested.contains) ?? true }
+  }
+}
+
+extension [StateRecord] {
+  /// For each record, how often a server has gone back to term 0 before it, counting those that do so together once.
+  var runNumbers: [Int] {
+    var number = 0
+    var advanced: Set<String?> = []
+    return map { record in
+      if record[.term].isKnownAbove(0) { advanced.insert(record.server) }
+      guard record[.term] == 0, advanced.contains(record.server) else { return number }
+      advanced = []
+      number += 1
+      return number
+    }
   }
 }
 

@@ -14,11 +14,12 @@ struct LogSample {
     let splitter = LineSplitter(names: names, lexicon: lexicon)
     var tests = TesterOutput(expectsTests: true)
     for text in lines {
-      switch tests.consider(text.span, line: 0) {
-      case .beginsTest: clusters.append([])
+      let kind = tests.consider(text.span, line: 0)
+      if tests.latestBoundary?.beginsTest == true { clusters.append([]) }
+      switch kind {
       case .tester:
         if let start = tests.startOfLoggedMessage(in: text.span) { add(text.dropFirst(start), splitter) }
-      case .other: add(text, splitter)
+      case .other: add(text.dropFirst(tests.programStart), splitter)
       }
     }
     isLabOutput = tests.isLabOutput

@@ -16,6 +16,10 @@ package struct RepeatedRuns {
   private var followsNewcomer = false
   /// Whether no line has shown a term since a heading.
   private var followsHeading = false
+  /// Whether the latest line of a server precedes a test's result, or a heading with a name.
+  private var followsTitle = false
+  /// Whether such a line, or another heading, precedes the latest run.
+  private(set) var isAnnounced = false
 
   /// Whether the starts of the servers cannot tell the runs apart.
   var hasUnevenStarts = false
@@ -23,17 +27,16 @@ package struct RepeatedRuns {
   private var hasLeader = false
   private var followsStart = false
 
-  /// Notes a heading such as `--- Trial 2 ---`, which may also begin a further phase of the same run.
   mutating func consider(_ line: Span<UInt8>) {
-    if highestTerm != nil, Self.isHeading(line) { followsHeading = true }
+    guard highestTerm != nil || hasLeader, let heading = RunHeading(line) else { return }
+    followsHeading = true
+    if heading.name != nil { followsTitle = true }
   }
 
-  package static func isHeading(_ line: Span<UInt8>) -> Bool {
-    let start = line.skipping(from: 0) { !$0.isWordByte }
-    guard line.byte(start).isOne(of: "RrTtSsIiEe") else { return false }
-    let word = line.extracting(start..<line.skipping(from: start, while: \.isLetter)).decoded.lowercased()
-    let isHeading = ["run", "trial", "test", "seed", "simulation", "iteration", "experiment"].contains(word)
-    return isHeading && !RaftWords.occur(in: line)
+  mutating func noteResult() {
+    guard highestTerm != nil || hasLeader else { return }
+    followsHeading = true
+    followsTitle = true
   }
 
   /// Whether a line begins a run: its server campaigns for the first term again, or is the second that is back in it.
@@ -50,6 +53,8 @@ package struct RepeatedRuns {
       if leads { hasLeader = true }
       if leads { followsStart = false }
     }
+    if followsTitle, event.name == .start, stated ?? 0 <= 1 { return begin() }
+    defer { followsTitle = false }
     if hasUnevenStarts, followsStart, campaigns || leads, stated ?? .max <= 1 {
       return begin()
     }
@@ -58,7 +63,7 @@ package struct RepeatedRuns {
     let hasCompany = followsNewcomer
     followsNewcomer = stated <= 1 && state.term <= 1 && highestTerm ?? 0 > 1
     highestTerm = max(highestTerm ?? 0, stated)
-    followsHeading = false
+    defer { followsHeading = false }
     if opensSection, stated <= 1 { return begin() }
     guard !leads else { return false }
     guard stated <= 1, state.term > max(stated, 1) else {
@@ -76,6 +81,9 @@ package struct RepeatedRuns {
   }
 
   private mutating func begin() -> Bool {
+    isAnnounced = followsHeading
+    followsHeading = false
+    followsTitle = false
     hasLeader = false
     followsStart = false
     fallen = []

@@ -88,7 +88,7 @@ enum InconclusiveExplanations {
       name: "undecidedLifetime",
       sentence: "a restart without state may be a lost disk, or a cluster that was re-created",
       remedy:
-        "Add the log that the report names. For your own program, pass --every-step if the file is one run, or give each run a file and pass --each."
+        "Add the log that the report names. For your own program, print a heading such as “Run 2” before each run, or give each run a file and pass --each. If a native trace is one run, pass --every-step."
     ),
     Reason(
       name: "missingVariables", sentence: "a specification's variable was not recognized",
