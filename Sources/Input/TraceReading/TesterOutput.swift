@@ -82,7 +82,7 @@ package struct TesterOutput: Hashable, Sendable {
   package var hidesBoundaries: Bool { hasSummary && !namesTests && !showsProgress }
 
   /// Whether the lines of several tests may alternate.
-  package var mayRunInParallel: Bool { pausedCount > 1 || prefixes?.mayRunThreads == true && !showsProgress }
+  package var mayRunInParallel: Bool { resumedCount > 1 || prefixes?.mayRunThreads == true && !showsProgress }
 
   private struct MarkedFailure: Hashable {
     let mark: UInt8
@@ -111,7 +111,9 @@ package struct TesterOutput: Hashable, Sendable {
   private var subtests: [String: Failure] = [:]
   /// The test of the latest `--- FAIL`.
   private var latestVerdict = ""
-  private var pausedCount = 0
+  private var hasPausedTests = false
+  /// The paused tests that have gone on since the latest result.
+  private var resumedCount = 0
   private var hasSummary = false
   private var showsProgress = false
   /// The groups of the first tests whose marks show a failure; their names follow at the end.
@@ -136,6 +138,7 @@ package struct TesterOutput: Hashable, Sendable {
     if kind == .other, isActive, frameworks.mayConcern(bytes), considerFrameworks(bytes, line: line) {
       kind = .tester
     }
+    if latestBoundary == .result, resumedCount == 1 { resumedCount = 0 }
     latestIsFromTester = kind != .other
     return kind
   }
@@ -238,11 +241,11 @@ package struct TesterOutput: Hashable, Sendable {
       return true
     }
     if text.hasPrefix("=== PAUSE ") {
-      pausedCount += 1
+      hasPausedTests = true
       return true
     }
     if let name = (text.after("=== CONT ") ?? text.after("=== NAME "))?.trimmed {
-      resume(name, afterPause: pausedCount > 0 && text.hasPrefix("=== CONT "))
+      resume(name, afterPause: hasPausedTests && text.hasPrefix("=== CONT "))
       return true
     }
     guard text.hasPrefix("Test (") || text.hasPrefix("Test: "), let colon = text.firstRange(of: ": "),
@@ -259,6 +262,7 @@ package struct TesterOutput: Hashable, Sendable {
 
   /// Go names a test again before its next message, if another has printed in between.
   private mutating func resume(_ name: Substring, afterPause: Bool) {
+    if afterPause { resumedCount += 1 }
     if afterPause { return begin(name, .announced) }
     keepSubtest()
     currentName = String(name)

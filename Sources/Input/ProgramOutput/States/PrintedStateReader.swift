@@ -27,6 +27,8 @@ package struct PrintedStateReader: TraceReader {
   private var formerServers: Set<LineOwner> = []
   /// Whether a test has failed after a start that no line of the tester announces.
   private var failsInUnannouncedRun = false
+  /// Whether the records of parallel tests may alternate, so that no further one is read.
+  private var mixesTests = false
   private var hasEnded = false
   private var decisionCount = 0
   private var notebook = StateNotebook()
@@ -55,7 +57,7 @@ package struct PrintedStateReader: TraceReader {
       let position = SourcePosition(file: symbols.file(name), line: UInt32(clamping: line))
       symbols.run.habits.ruleOut(.compactsSilently, by: position)
     }
-    defer { dialect.isGuess = states.isGuess || runs.mayHideRun || lineOfOverlap != nil }
+    defer { dialect.isGuess = states.isGuess || runs.mayHideRun }
     let lines = lines
     var length = 0
     do throws(ReadingError) {
@@ -84,16 +86,12 @@ package struct PrintedStateReader: TraceReader {
     return true
   }
 
-  /// The first line that may be of another test than its server's previous one.
-  private var lineOfOverlap: Int? { tally.tests.mayRunInParallel ? runs.lineOfSetback : nil }
-
   /// Only the runner's last line may show that it prints nothing between two tests.
   private mutating func noteDoubtsAboutRuns() {
     tally.unmarkedRun = runs.unannounced ?? runs.remarked
     guard !hasEnded else { return }
     hasEnded = !lines.isGrowing
     guard hasEnded else { return }
-    if let line = lineOfOverlap { return tally.unreadElectionLines.add(.parallelTests, line: line) }
     let isExplained = tally.tests.hidesBoundaries && !failsInUnannouncedRun
     if let run = runs.unannounced, !isExplained {
       tally.unreadElectionLines.add(.unmarkedRun, line: run.line)
@@ -142,7 +140,12 @@ package struct PrintedStateReader: TraceReader {
       tally.printedStates?.noteOtherLine(place)
     }
     if isRemark { runs.consider(text.bytes.span) }
+    guard !records.isEmpty, !mixesTests else { return }
     let owners = owners(of: records[...], at: place)
+    if runs.showsSetback, tally.tests.mayRunInParallel {
+      mixesTests = true
+      return tally.unreadElectionLines.add(.parallelTests, line: place)
+    }
     for (record, owner) in zip(records, owners) {
       campaigns[owner] = record.role == .candidate ? record[.term] : nil
     }
@@ -203,7 +206,7 @@ package struct PrintedStateReader: TraceReader {
       }
       formerServers = Set(servers.keys)
     }
-    let groups = records.map { runs.place($0, line: place) { linesAhead(from: []) } }
+    let groups = records.map { runs.place($0) { linesAhead(from: []) } }
     tally.tests.currentGroup = runs.name
     return zip(records, groups).map { owner(of: $0, in: $1) }
   }

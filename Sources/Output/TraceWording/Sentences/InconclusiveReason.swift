@@ -419,9 +419,9 @@ package struct InconclusiveReason {
     case .mergedServers:
       "repeats the win of a term, and no server's name was found in it. "
         + "Say where the name is, as in --trust-guess --line 'any=[{server}]'."
-    case .unmarkedRun: "shows the servers starting again empty. Each part by itself shows no violation."
+    case .unmarkedRun: "shows the servers starting again empty. Each part was checked by itself."
     case .parallelTests:
-      "may be of another test than its server's previous line. Run the tests one at a time, "
+      "may be of another test than its server's previous line, so the check ends there. Run the tests one at a time, "
         + "with --test-threads=1 for cargo test or -parallel 1 for go test."
     case .reportedDamage: "reports it."
     case .uncheckedVote, .uncheckedLogStep: "is the likeliest such line."

@@ -49,10 +49,10 @@ struct SeveralTestsTests {
     ("=== RUN   TestA\n=== RUN   TestA/x\n", "=== RUN   TestA/y\n", "TestA/y"),
     ("Test (3A): a ...\n", "  ... Passed --  0.6  3\nTest (3B): b ...\n", "3B: b"),
     ("test_a.py::test_a ", "PASSED\ntest_a.py::test_b[a b] ", "test_b[a b]"),
-    ("== test session starts ==\ntest_a.py ", ".\ntest_b.py ", "from line 15"),
-    ("", ".s", "from line 13"),
-    ("", "F", "from line 13"),
-    ("JUnit version 4.13.2\n.", ".", "from line 14"),
+    ("== test session starts ==\ntest_a.py ", ".\ntest_b.py ", "from line 14"),
+    ("", ".s", "from line 12"),
+    ("", "F", "from line 12"),
+    ("JUnit version 4.13.2\n.", ".", "from line 13"),
     ("test_a (m.T.test_a) ... ", "ok\ntest_b (m.T.test_b) ... ", "test_b"),
     ("running 2 tests\ntest t::a ... ", "ok\ntest t::b ... ", "t::b"),
     ("---- t::a stdout ----\n", "\n---- t::b stdout ----\n", "t::b"),
@@ -125,9 +125,10 @@ struct SeveralTestsTests {
     // A subtest goes on with the cluster.
     "=== RUN   TestA/restart\n" + starts([1]) + state(0, 1, "leader", vote: 0, log: entry(of: 0), commit: 1),
   ])
-  func lostStateWithinARunIsAViolation(restarts: String) throws {
+  func lostStateStaysInItsRun(restarts: String) throws {
     let outcome = try check("=== RUN   TestA\n" + Self.run(leader: 0) + restarts)
-    #expect(outcome.status == 1 && outcome.words.contains("> run.log:1"), "\(outcome)")
+    #expect(outcome.words.contains(/lost persistent state|probably forgot/), "\(outcome)")
+    #expect(!outcome.words.contains("one run"), "\(outcome)")
   }
 
   @Test func testsMayShareACluster() throws {

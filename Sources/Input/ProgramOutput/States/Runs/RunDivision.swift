@@ -22,8 +22,8 @@ final class RunDivision {
   private(set) var remarked: UnmarkedRun?
   /// Whether the only server of the file went back to its first term, which the other files may do too.
   private(set) var mayHideRun = false
-  /// The first line at which a server loses its state within a run.
-  private(set) var lineOfSetback: Int?
+  /// Whether the latest records show a server that starts empty again or goes back to an earlier term, within its run.
+  private(set) var showsSetback = false
   /// Whether the current run follows another, and no tester's line announces it.
   private(set) var isUnannounced = false
   /// The name of the current run's group; empty for a first run without a name.
@@ -64,6 +64,7 @@ final class RunDivision {
   ///
   /// - Parameter repeatsState: whether the record has the vote or the entries of its server's previous one.
   func begin(at record: StateRecord, line: Int, repeatsState: Bool, ahead: () -> LinesAhead) -> Bool {
+    showsSetback = false
     guard let state = PrintedRun.Standing(record) else { return false }
     let member = PrintedRun.Member(record)
     let isStart = record.namesRestart
@@ -88,7 +89,7 @@ final class RunDivision {
     let opening = RunOpening(after: run, isAnnounced: isAnnounced, ahead())
     let isOnlyServer = run.latest.count == 1 && run.latest[member] != nil
     // The other servers may have kept their state in files of their own.
-    let mayHavePeers = isOnlyServer && !isAnnounced && symbols.fileNames.count > 1
+    let mayHavePeers = isOnlyServer && !(isAnnounced && isEmpty) && symbols.fileNames.count > 1
     guard isAfterSign || opening.isShown && !mayHavePeers else {
       if isOnlyServer, !isStart { mayHideRun = true }
       return false
@@ -125,7 +126,7 @@ final class RunDivision {
   }
 
   /// Takes in a record, and returns the group of its run.
-  func place(_ record: StateRecord, line: Int, ahead: () -> LinesAhead) -> GroupID? {
+  func place(_ record: StateRecord, ahead: () -> LinesAhead) -> GroupID? {
     guard let state = PrintedRun.Standing(record) else { return run.group }
     let member = PrintedRun.Member(record)
     if !record.namesRestart, isLeftOver(state, of: member, ahead: ahead) {
@@ -133,9 +134,7 @@ final class RunDivision {
       return earlier?.group
     }
     let before = run.latest[member]
-    if let before, lineOfSetback == nil, state.term < before.term || record.namesRestart && state.term == 0 {
-      lineOfSetback = line
-    }
+    if let before, state.term < before.term || record.namesRestart && state.term == 0 { showsSetback = true }
     if sign != nil { weakenSign(by: state, after: before) }
     run.note(state, of: member, isStart: record.namesRestart)
     return run.group
