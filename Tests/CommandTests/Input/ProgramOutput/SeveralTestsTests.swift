@@ -181,7 +181,7 @@ struct SeveralTestsTests {
     let records = [#""run""#] + pieces.map { #""output","Output":"\#($0)""# } + [#""fail""#]
     let outcome = try check(
       records.map { #"{"Time":"2031-03-04T05:06:07Z","Action":\#($0)}"# + "\n" }.joined())
-    #expect(outcome.status == 1 && outcome.words.contains("> run.log:26 "), "\(outcome)")
+    #expect(outcome.status == 1 && outcome.words.contains("> run.log:24 "), "\(outcome)")
     #expect(outcome.words.contains("TestA failed"), "\(outcome)")
   }
 

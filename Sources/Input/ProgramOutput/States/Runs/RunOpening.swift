@@ -36,7 +36,8 @@ struct RunOpening {
     let restartedCount = started.count { run.latest[$0] != nil }
     let isEveryServer = restartedCount == run.latest.count
     if isMarked { return started.count > 1 || isEveryServer || hasLeader }
-    guard run.marksStarts else { return restartedCount > 1 || isEveryServer && started.count > 2 }
+    let fallenCount = started.count { (run.latest[$0]?.term).isKnownAbove(0) }
+    guard run.marksStarts else { return fallenCount > 1 || isEveryServer && started.count > 2 }
     let isOnlyNewcomer = restartedCount == 0 && started.count == 1
     return isEveryServer || restartedCount > 2 || hasLeader && !isOnlyNewcomer
   }
