@@ -38,6 +38,8 @@ struct CommandStage {
   /// The number of times that events with commands were passed on.
   private var round = 0
   private var changesPayloads = false
+  /// Whether several writers have printed some entry alike.
+  private var hasAgreement = false
   /// Each server's latest listed log, so that only its new entries are looked up.
   private var notedLogs: [Log: [LogEntry]] = [:]
   private var changedLogs: [Log: (printed: [LogEntry], shown: [LogEntry])] = [:]
@@ -125,13 +127,23 @@ struct CommandStage {
     var copies = recent.removeValue(forKey: place) ?? older.removeValue(forKey: place) ?? EntryCopies()
     // The analyses may remember another print of this entry.
     let isForgotten = copies.copies.isEmpty && highestForgotten[event.group].map { entry.index <= $0 } == true
-    if isForgotten, changesPayloads { return }
+    let printsInOneWay = hasAgreement && !changesPayloads
+    if isForgotten, !printsInOneWay {
+      changesPayloads = true
+      if symbols.printedCommands.firstForgottenLine == nil {
+        symbols.printedCommands.firstForgottenLine = event.position
+      }
+      return
+    }
     let wasOpen = copies.isOpen
     let copy = EntryCopies.Copy(
       command: command, term: entry.term, writers: writer, file: event.position.file,
       line: event.position.line,
       round: round)
-    if copies.add(copy) { agreedPlaces.append(place) }
+    if copies.add(copy) {
+      agreedPlaces.append(place)
+      hasAgreement = true
+    }
     if copies.isOpen, !wasOpen { openPlaces.append(place) }
     recent[place] = copies
     if agreedPlaces.count >= 2 * Self.sampleMaximum { agreedPlaces.removeFirst(Self.sampleMaximum) }

@@ -20,6 +20,8 @@ struct LayerChecker {
   private var serverHistories = ServerHistories()
   private var voteTerms = VoteTerms()
   private var terms = TermRecorder()
+  /// The groups whose states alone show more than all their lines do.
+  private var groupsJudgedByStates: Set<GroupID> = []
   private var events = 0
   private var unusedEvidence: [UnusedEvidence] = []
   private var guessedFiles: Set<FileID> = []
@@ -156,7 +158,7 @@ struct LayerChecker {
     guard let kind = event.name == .troubleReported ? .observed : corrected else {
       return evaluate(event, vote: vote, slot: slot, dialect)
     }
-    evaluate(event.with(kind), vote: vote, slot: slot, dialect)
+    evaluate(event.with(kind), vote: vote, slot: slot, dialect, isDiagnostic: event.name == .troubleReported)
   }
 
   /// Takes in a start that has no line.
@@ -187,10 +189,11 @@ struct LayerChecker {
   }
 
   private mutating func evaluate(
-    _ event: TraceEvent, vote: VoteTerms.Vote?, slot: Int, _ dialect: SourceDialect
+    _ event: TraceEvent, vote: VoteTerms.Vote?, slot: Int, _ dialect: SourceDialect,
+    isDiagnostic: Bool = false
   ) {
     suspicions.consider(ofServerOrClient: event)
-    take(event, vote: vote, slot: slot, dialect)
+    take(event, vote: vote, slot: slot, dialect, isDiagnostic: isDiagnostic)
   }
 
   private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
@@ -202,12 +205,13 @@ struct LayerChecker {
 
   /// Passes an event to the properties.
   private mutating func take(
-    _ event: TraceEvent, vote: VoteTerms.Vote? = nil, slot: Int, _ dialect: SourceDialect
+    _ event: TraceEvent, vote: VoteTerms.Vote? = nil, slot: Int, _ dialect: SourceDialect,
+    isDiagnostic: Bool = false
   ) {
     nameless.consider(event, symbols)
     readings.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { context in
       suspicions.consider(event, context)
-      terms.consider(event, context)
+      terms.consider(event, context, isDiagnostic: isDiagnostic)
     }
   }
 
@@ -232,6 +236,7 @@ struct LayerChecker {
     terms.decideHabits(symbols)
     let names = ServerNames(symbols: symbols, nameless: nameless)
     var replayed = ReplayResult(replay)
+    chooseRecords(beside: replayed)
     let steps = checkSteps(beside: &replayed)
     var (findings, reading) = readings.finish(names, replayed)
     let doubtedOperation = serverHistories.add(to: &findings, names)
@@ -261,6 +266,8 @@ struct LayerChecker {
     keepRecords(in: &found)
     var ruling = Ruling(found, symbols: symbols)
     ruling.mayHideFinding = replayed.mayHideFinding
+    ruling.unjudged = findings.lazy.compactMap(\.unjudged).first
+    if let step = steps.unjudged { ruling.leaveUnjudged(step, for: StepCheck.properties) }
     ruling.isInOrder = replay.isInOrder
     ruling.object(by: names)
     ruling.object(toCountingFromZeroAt: entryZero)
@@ -275,12 +282,13 @@ struct LayerChecker {
   /// The habits stay open, because an excerpt that rests on an answer would need the line that gave it.
   mutating func supports(in group: GroupID) -> StepSupports {
     releaseHeldLines()
+    chooseRecords(beside: ReplayResult(replay))
     return StepSupports(record(of: group), symbols)
   }
 
   /// The chapters of each group that has them; only after `findings()`.
   func chapters() -> [GroupID: Chapters] {
-    let all = terms.groupsWithTurns.compactMap { terms.chapters(of: record(of: $0), symbols) }
+    let all = terms.groupsWithTurns.compactMap { terms.chapters(of: recordOfAllLines(of: $0), symbols) }
     return Dictionary(uniqueKeysWithValues: all.map { ($0.group, $0) })
   }
 
@@ -300,7 +308,35 @@ struct LayerChecker {
     }
   }
 
+  /// Takes the states alone for a group's record, where its other lines would hide what they show.
+  private mutating func chooseRecords(beside replayed: ReplayResult) {
+    // Messages refine the blame, so a finding of the replay that cannot be allowed is enough.
+    let refuted = symbols.run.allowedNames.isEmpty ? Set(replayed.conformance.refutations.map(\.group)) : []
+    let groups = (0..<terms.groupCount).map { GroupID(UInt32($0)) }
+    groupsJudgedByStates = Set(groups.filter { !refuted.contains($0) && statesShowMore(in: $0) })
+  }
+
+  private func statesShowMore(in group: GroupID) -> Bool {
+    guard let states = recordOfStates(of: group) else { return false }
+    let gravity = StepCheck.gravity(of: states, symbols)
+    guard gravity > .nothing else { return false }
+    let all = recordOfAllLines(of: group)
+    // The replay knows better which reply or write a step lacks.
+    let leavesRemarksToReplay = all.kinds.hasReplies || all.kinds.hasWriteLines
+    if gravity == .remark, leavesRemarksToReplay { return false }
+    return gravity > StepCheck.gravity(of: all, symbols)
+  }
+
   private func record(of group: GroupID) -> TermRecord {
+    let states = groupsJudgedByStates.contains(group) ? recordOfStates(of: group) : nil
+    return states ?? recordOfAllLines(of: group)
+  }
+
+  private func recordOfStates(of group: GroupID) -> TermRecord? {
+    terms.recordOfStates(of: group, symbols, hasUnrecordedChange: replay.hasUnrecordedChange(in: group))
+  }
+
+  private func recordOfAllLines(of group: GroupID) -> TermRecord {
     terms.record(
       of: group, symbols, omissions: readings.main.omissions(in: group),
       hasUnrecordedChange: replay.hasUnrecordedChange(in: group))
@@ -330,7 +366,7 @@ struct LayerChecker {
 extension PropertyResult {
   /// The result if no violation stands.
   fileprivate init(testsOf findings: Findings) {
-    let isHeld = findings.facts > 0 && findings.doubt == nil
+    let isHeld = findings.facts > 0 && findings.doubt == nil && findings.unjudged == nil
     let lacking = (findings.lacking + [findings.doubt?.need].compactMap(\.self)).uniqued
     let needs = lacking.isEmpty ? findings.property.text.needs : lacking
     self.init(

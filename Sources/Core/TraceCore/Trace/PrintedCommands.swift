@@ -46,6 +46,8 @@ package struct PrintedCommands {
   /// The first command with an elision, and the first line that has it.
   package private(set) var firstPartial: PayloadHash?
   package var firstPartialLine: SourcePosition?
+  /// The first line whose command was not compared, because the other prints of its entry are forgotten.
+  package var firstForgottenLine: SourcePosition?
 
   private var recent: [PayloadHash: [UInt8]] = [:]
   private var older: [PayloadHash: [UInt8]] = [:]

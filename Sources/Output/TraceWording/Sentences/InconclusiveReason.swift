@@ -181,6 +181,11 @@ package struct InconclusiveReason {
       self.init(
         "tooManyFindings", "too many lines looked wrong to examine them all",
         detail: "Other lines explain those that were examined. Check a shorter run.")
+    case .memoryLimit(let unjudged):
+      let line = symbols.located(unjudged.position)
+      self.init(
+        "memoryLimit", "the run is too long to judge every line",
+        at: Place(file: symbols[line.file], line: Int(line.line)), detail: Self.advice(unjudged.subject))
     case .unorderedOperations(let position):
       let line = symbols.located(position)
       let advice = EveryStep(symbols).condition(lifting: reservation).map(EveryStep.advice)
@@ -354,6 +359,18 @@ package struct InconclusiveReason {
       "the log seems to show \(records?.step.flatMap { changesOfLog[$0] } ?? "applied commands"), but none was checked"
     case .lostInConversion: "a part of the original logs could not be checked"
     default: "\(Numerals.count(count, cause == .onlyInCopy ? "line" : "election line")) could not be checked"
+    }
+  }
+
+  private static func advice(_ subject: UnjudgedLine.Subject) -> String {
+    switch subject {
+    case .step: "is the first step that was dropped before it was judged. Check a shorter run."
+    case .oldIndex:
+      "is the first line that could not be compared, because the earlier lines about its index are forgotten. "
+        + "Merge the servers' lines by time, or check a shorter run."
+    case .operation:
+      "is the first operation that did not fit into memory, so the clients' results were not checked. "
+        + "Check a shorter run, or record all servers' operations in true order and pass --dialect isOrdered=true."
     }
   }
 

@@ -2,7 +2,7 @@ import TraceCore
 
 /// A four-way set-associative table with a fixed capacity, which evicts the least recently used key of a full set.
 ///
-/// It keeps memory independent of the trace's length. An eviction can hide a violation, but never creates one.
+/// It keeps memory independent of the trace's length. Its owner gets each evicted value, so that none is lost unnoticed.
 struct BoundedTable<Key: MixedKey, Value> {
   /// Refers to an entry.
   ///
@@ -34,15 +34,20 @@ struct BoundedTable<Key: MixedKey, Value> {
   /// The value of a key; nil if the table never had it or has forgotten it.
   subscript(key: Key) -> Value? { slot(holding: key).map { values[Int(slots[$0].entry)] } }
 
-  /// Changes the value of a key in place; `initial` creates it if the key is absent.
+  /// The value of an entry, whose number is valid until the next insertion.
+  subscript(entry entry: Int) -> Value {
+    @inline(__always) _read { yield values[entry] }
+    @inline(__always) _modify { yield &values[entry] }
+  }
+
+  /// The number of a key's entry, which counts as a use of the key.
   @inline(__always)
-  mutating func update<Result>(
-    _ key: Key, initial: @autoclosure () -> Value, _ change: (inout Value) -> Result
-  ) -> Result {
-    let i = slot(holding: key) ?? insert(key, initial())
+  mutating func entry(for key: Key) -> Int? { slot(holding: key).map { use(slot: $0) } }
+
+  private mutating func use(slot i: Int) -> Int {
     clock += 1
     slots[i].used = clock
-    return change(&values[Int(slots[i].entry)])
+    return Int(slots[i].entry)
   }
 
   private func slot(holding key: Key) -> Int? {
@@ -52,8 +57,8 @@ struct BoundedTable<Key: MixedKey, Value> {
     }
   }
 
-  /// Adds a key, in place of the oldest of its set if the table cannot grow, and returns its slot.
-  private mutating func insert(_ key: Key, _ value: Value) -> Int {
+  /// Adds a key, in place of the oldest of its set if the table cannot grow, and returns the number of its entry.
+  mutating func insert(_ value: Value, for key: Key, evicting evict: (Key, Value) -> Void) -> Int {
     let hash = UInt32(truncatingIfNeeded: key.mixed)
     while slots[oldestSlot(for: hash)].used != 0, slots.count < capacity { grow() }
     let i = oldestSlot(for: hash)
@@ -64,11 +69,12 @@ struct BoundedTable<Key: MixedKey, Value> {
       keys.append(key)
       values.append(value)
     } else {
+      evict(keys[Int(slots[i].entry)], values[Int(slots[i].entry)])
       keys[Int(slots[i].entry)] = key
       values[Int(slots[i].entry)] = value
     }
     slots[i].hash = hash
-    return i
+    return use(slot: i)
   }
 
   /// A free slot counts as the oldest.
@@ -87,14 +93,6 @@ struct BoundedTable<Key: MixedKey, Value> {
     slots = Array(repeating: Slot(), count: old.count * 2)
     for slot in old where slot.used != 0 { slots[oldestSlot(for: slot.hash)] = slot }
   }
-}
-
-/// The key of a log index in one group.
-struct GroupIndex: MixedKey {
-  var group: Int
-  var index: LogIndex
-
-  var mixed: UInt64 { index.spread(inLog: UInt64(group)) }
 }
 
 extension LogIndex {

@@ -50,6 +50,15 @@ struct Findings {
     lacks(need)
   }
 
+  /// The first line that could not be judged; the property has then not held.
+  private(set) var unjudged: UnjudgedLine?
+
+  mutating func leaveUnjudged(_ line: UnjudgedLine) {
+    guard unjudged == nil else { return }
+    unjudged = line
+    giveUp("the evidence did not fit into memory", wanting: UnjudgedLine.need)
+  }
+
   /// The violations that hold for the trace as it is, but that further lines could explain.
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
 

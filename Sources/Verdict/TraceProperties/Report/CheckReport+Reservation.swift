@@ -25,6 +25,8 @@ extension CheckReport {
     case lifetimesDecidedLate
     /// The listed findings of some sort are void, and further ones were only counted.
     case tooManyFindings
+    /// A line that could have shown a violation was not judged.
+    case memoryLimit(UnjudgedLine)
     /// What clients saw at this line is wrong only if the lines of different servers are in order.
     case unorderedOperations(SourcePosition)
     /// A user's mapping read no leader, and skips this line, which seems to show one.

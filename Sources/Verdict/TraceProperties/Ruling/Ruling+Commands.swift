@@ -9,6 +9,10 @@ extension Ruling {
     } else if let line = commands.firstPartialLine {
       frame.unusedEvidence.note(.partialCommands, server: nil, at: line)
     }
+    if let line = commands.firstForgottenLine {
+      leaveUnjudged(
+        UnjudgedLine(subject: .oldIndex, position: line), for: [.logMatching, .stateMachineSafety])
+    }
     guard let doubt = commands.doubt, !hasProof else { return }
     frame.reservation = frame.reservation ?? .uncomparedCommands(doubt)
     for kind: PropertyKind in [.logMatching, .stateMachineSafety] {

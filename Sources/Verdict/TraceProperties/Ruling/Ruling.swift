@@ -22,6 +22,8 @@ struct Ruling {
   var doubtedProperties: [PropertyKind: String] = [:]
   /// Whether a finding that was only counted may hold, although the listed ones do not.
   var mayHideFinding = false
+  /// The first line that a limit on memory has kept from being judged.
+  var unjudged: UnjudgedLine?
   /// Whether the order of reading is that of cause and effect.
   var isInOrder = true
   /// The wrong steps of a model's behaviors, the one to lead with last, and the step that each violation follows from.
@@ -94,7 +96,16 @@ struct Ruling {
     }
     report.doubts.removeAll(where: allowance.covers)
     report.decide()
+    guard report.verdict == .conforms, let unjudged else { return report }
+    report.reservation = .memoryLimit(unjudged)
+    report.decide()
     return report
+  }
+
+  /// Notes a line that was not judged, so that these properties have not held.
+  mutating func leaveUnjudged(_ line: UnjudgedLine, for kinds: [PropertyKind]) {
+    unjudged = unjudged ?? line
+    for kind in kinds { doubtedProperties[kind] = UnjudgedLine.need }
   }
 
   /// Whether findings were only counted, to which the objection to the listed ones need not apply.

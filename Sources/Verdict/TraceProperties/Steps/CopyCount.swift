@@ -55,7 +55,14 @@ struct CopyCount {
     guard judge.record.hasReply(of: server, to: step.server, in: entry.term, reaching: entry.index) else {
       return false
     }
-    return !outlastsCommit(withOtherEntryThan: entry, server)
+    return !outlastsCommit(withOtherEntryThan: entry, server) && !wouldHavePrinted(entry, server)
+  }
+
+  /// Whether a server prints each step, and has a state after the one in which it would have stored an entry.
+  private func wouldHavePrinted(_ entry: LogPosition, _ server: ServerID) -> Bool {
+    guard judge.record.kinds.hasOnlyStates, judge.assumes(.promptness) else { return false }
+    guard let last = lastPlace(of: server, upTo: entry.term) else { return false }
+    return step.isOutlasted(by: last) || judge.record.place(after: last) != nil
   }
 
   /// Whether a line states another entry at that index after this step, or when the server leaves the entry's term.

@@ -56,7 +56,8 @@ struct LogJudge {
     var offices = step.after.isRestart ? [] : step.offices(in: step.terms)
     if step.seemsRestarted { offices.removeAll { $0 == nil } }
     let senders = offices.filter { $0?.server != step.server || step.before.leads }
-    let support = LeadersEntries.judge(removingFrom: removed, leaders: leaders(of: senders))
+    let branches = leaders(of: senders).map { $0.map { judge.leader($0, backTo: removed.index) } }
+    let support = LeadersEntries.judge(removingFrom: removed, leaders: branches)
     guard support == .contradicted, step.showsChangeOfLog else { return .init(support) }
     return wrongRemoval(of: removed, indices, among: offices)
   }

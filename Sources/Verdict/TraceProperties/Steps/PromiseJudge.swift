@@ -42,7 +42,8 @@ struct PromiseJudge {
   var commitIndex: RecordJudge.Outcome? {
     let before = step.beforeAssumedRestart ?? step.before
     let isWithheld = step.before.deed == .mayStart || step.after.isCommitWithheld
-    guard isWithheld, judge.record.kinds.hasOnlyStates else { return nil }
+    // A restart may be among the states that were dropped.
+    guard isWithheld, judge.record.kinds.hasOnlyStates, !step.after.followsDropped else { return nil }
     let falls = step.after.showsCommit && step.after.commitIndex < before.commitIndex
     guard falls, step.after.term >= before.term else { return nil }
     guard judge.relies(onAbsenceOf: .restartsWithoutMark), step.isInTime else { return .unknown }

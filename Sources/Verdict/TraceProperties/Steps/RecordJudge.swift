@@ -73,7 +73,7 @@ struct RecordJudge: Sendable {
   func forEachOutcome(_ body: (Aspect, Outcome, Place) -> Void) {
     for (number, history) in record.histories.enumerated() {
       for index in history.states.indices.dropFirst()
-      where !(history.hasGap && history.states[index].followsDropped) {
+      where history.firstUnjudged == nil || !history.states[index].followsDropped {
         let place = Place(history: number, index: index)
         history.states[index].forEachAspect(after: history.states[index - 1]) { aspect in
           if let outcome = outcome(of: aspect, at: place) { body(aspect, outcome, place) }
@@ -176,6 +176,25 @@ struct RecordJudge: Sendable {
     return TermLeader(
       term: office.term, log: office.removesEntries ? .unknown : branch, commitIndex: office.commitIndex,
       isFinal: isFinal)
+  }
+
+  /// A leader with the part of its branch that has an index, if that is before the runs that its log keeps.
+  ///
+  /// By Log Matching, that part is in the log of the leader who created the first of those runs.
+  func leader(_ leader: TermLeader, backTo index: LogIndex) -> TermLeader {
+    var log = leader.log
+    var runs = log.runs(from: .zero)
+    while runs.count == KnownLog.runMaximum, index < runs[0].first {
+      let first = LogPosition(term: runs[0].term, index: runs[0].first)
+      guard let creator = record.offices(in: first.term...first.term).sole else { break }
+      var earlier = self.leader(of: creator).log
+      guard earlier.holds(first) == true, earlier.term(at: first.index.previous) != nil else { break }
+      earlier.truncate(from: first.index.next)
+      earlier.end = nil
+      log = earlier
+      runs = earlier.runs(from: .zero)
+    }
+    return TermLeader(term: leader.term, log: log, commitIndex: leader.commitIndex, isFinal: leader.isFinal)
   }
 
   /// A log that is known only by its end, with the entries that the leaders of its terms had before that (Raft §5.3).

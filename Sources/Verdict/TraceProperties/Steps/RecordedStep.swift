@@ -134,7 +134,9 @@ struct RecordedStep {
   // MARK: - The order between servers
 
   /// Whether a state of another server begins after this step.
-  func precedes(_ other: Place) -> Bool { isOrdered(with: other) && after.rank < judge.record[other].rank }
+  func precedes(_ other: Place) -> Bool {
+    isOrdered(with: other) && after.rank < judge.record[other].firstRank
+  }
 
   /// Whether a line shows another server to be still in a state at or after this step.
   func isOutlasted(by other: Place) -> Bool {

@@ -3,6 +3,21 @@ import TraceCore
 
 /// Replays each group's record of terms against the six rules, and joins what they find to the replay's findings.
 struct StepCheck {
+  /// The most that a record shows.
+  enum Gravity: Comparable {
+    case nothing
+    case remark
+    case unjudgedStep
+    case contradiction
+    case proof
+  }
+
+  /// The properties that a wrong step can violate without any damage.
+  static let properties: [PropertyKind] = [
+    .oneVotePerTerm, .voteDurable, .termMonotonic, .voteUpToDate, .leaderHasQuorum, .commitMonotonic,
+    .commitCurrentTerm, .commitQuorum, .followerCommitBound,
+  ]
+
   private let symbols: TraceSymbols
 
   /// The steps that were added to the replay's findings.
@@ -11,6 +26,8 @@ struct StepCheck {
   private(set) var unusedEvidence: [UnusedEvidence] = []
   /// Whether a commit was compared with the lines of another server.
   private(set) var comparesCommits = false
+  /// The first step that was dropped, although it could have decided the verdict.
+  private(set) var unjudged: UnjudgedLine?
 
   private var testCounts: [RuleTable: Int] = [:]
 
@@ -21,11 +38,33 @@ struct StepCheck {
     for (rule, count) in testCounts { replayed.credit(rule, count) }
   }
 
+  private init(_ symbols: TraceSymbols) { self.symbols = symbols }
+
+  /// What a check of a record would find.
+  static func gravity(of record: TermRecord, _ symbols: TraceSymbols) -> Gravity {
+    let check = StepCheck(symbols)
+    let judge = RecordJudge(record, Electorate(record, symbols), assuming: check.assumptions(for: record))
+    let findings = StepFindings(judge)
+    if !findings.proven.isEmpty { return .proof }
+    let suspected = check.raisesSuspicions(record) ? findings.suspected : []
+    if suspected.contains(where: \.isContradicted) { return .contradiction }
+    if record.histories.contains(where: { $0.firstUnjudged != nil }) { return .unjudgedStep }
+    return suspected.isEmpty ? .nothing : .remark
+  }
+
+  private mutating func noteUnjudged(in record: TermRecord) {
+    let mayDecide = record.kinds.isDeliberate || record.kinds.isComplete
+    guard unjudged == nil, mayDecide, !record.kinds.declaresMessages else { return }
+    let first = record.histories.compactMap(\.firstUnjudged).min()
+    unjudged = first.map { UnjudgedLine(subject: .step, position: $0) }
+  }
+
   private mutating func check(_ record: TermRecord, beside replayed: inout ReplayResult) {
     let judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions(for: record))
     let findings = StepFindings(judge)
     add(findings.proven, of: record, to: &replayed)
     credit(findings, judge)
+    noteUnjudged(in: record)
     if raisesSuspicions(record) { suspected += findings.suspected }
     if raisesSuspicions(record) { suspected += repeatedApply(in: replayed, record).asList }
     if record.kinds.hasPrintedSteps { suspected += contradictedAsWritten(record) }

@@ -265,6 +265,8 @@ extension RecordedState {
     followsDropped = false
     isSummary = false
     isPinned = false
+    isEvidence = false
+    announcedRank = .max
     followsOwnState = false
     isCommitWithheld = false
   }

@@ -3,7 +3,7 @@ import TraceCore
 
 /// The states of one server in one file, of which a bounded number is kept for each term.
 ///
-/// One record may hold several steps, so a history without some routine states is still a true recording.
+/// One record may hold several steps, so a history without the states that `Thinning` drops is still a true recording.
 struct RecordedHistory: Sendable {
   /// A vote or an acknowledgement that a message shows, and the supporter's own states may not.
   struct Reply: Sendable {
@@ -15,11 +15,14 @@ struct RecordedHistory: Sendable {
   }
 
   private static let termMaximum = 192
-  /// How many states are kept at each end of a term, and how many notable ones between them.
+  /// How many states are kept at each end of a term.
   private static let edgeLength = 4
-  private static let notableMaximum = 24
-  /// A longer history keeps no more than that of its past terms.
+  /// How many of the latest states are kept while a term lasts, because a loss makes earlier states evidence.
+  private static let recentLength = 32
+  /// A longer history thins each term that ends.
   private static let shortLength = 512
+  /// How many open steps all terms may keep together, beyond `Thinning.sampleMaximum` each.
+  private static let openMaximum = 4096
 
   var server: ServerID
   var keepsEveryState = false
@@ -27,11 +30,20 @@ struct RecordedHistory: Sendable {
   private(set) var replies: [Reply] = []
   /// The requests of earlier terms that the server has accepted, by the line of the reply.
   private(set) var lateRequests: [SourcePosition: Witness] = [:]
-  /// Whether lines are missing, or states other than routine ones were dropped.
+  /// Whether lines are missing, or open steps were dropped.
   private(set) var hasGap = false
+  /// The first open step that was dropped.
+  private(set) var firstUnjudged: SourcePosition?
   /// The index whose arrival is to be pinned.
   private var awaited = LogIndex(.max)
+  /// The indices whose arrivals in the log and in the commit index are evidence, in ascending order.
+  private var awaitedCopies: [LogIndex] = []
+  private var awaitedCommits: [LogIndex] = []
   private var termStart = 0
+  /// The number of states at which the latest term is thinned next.
+  private var termLimit = Self.termMaximum
+  /// What the past terms have left of `openMaximum`.
+  private var openRoom = Self.openMaximum
   private var hasWithheldVotes = false
 
   init(of server: ServerID) { self.server = server }
@@ -41,13 +53,14 @@ struct RecordedHistory: Sendable {
     if state.isVoteWithheld { hasWithheldVotes = true }
     // A server that loses its term again and again would otherwise add states without limit.
     if !states.isEmpty, state.term > states[termStart].term {
-      if states.count > Self.shortLength { thin() }
-      termStart = states.count
-      awaited = LogIndex(.max)
-    } else if states.count - termStart >= Self.termMaximum {
-      thin()
+      endTerm()
+    } else if states.count - termStart >= termLimit {
+      thin(keepingLast: Self.recentLength)
+      termLimit = max(Self.termMaximum, 2 * (states.count - termStart))
     }
     states.appendSparingly(state, upTo: 2 * Self.edgeLength)
+    if awaitedCopies.removeAll(upTo: state.log.reach) { states[states.count - 1].isEvidence = true }
+    if awaitedCommits.removeAll(upTo: state.commitIndex) { states[states.count - 1].isEvidence = true }
     guard state.log.reach >= awaited else { return }
     pin(awaiting: LogIndex(.max))
   }
@@ -58,6 +71,21 @@ struct RecordedHistory: Sendable {
     guard last > 0, states[last].position == line, states[last].commitIndex > states[last - 1].commitIndex
     else { return nil }
     return states[last]
+  }
+
+  /// The former end of the log, if a line has just shown a shorter one.
+  func lostIndex(at line: SourcePosition) -> LogIndex? {
+    let last = states.count - 1
+    guard last > 0, states[last].position == line, !states[last].mayHideSnapshot else { return nil }
+    let followsBareStart = last > 1 && states[last - 1].isRestart && !states[last - 1].statesLog
+    let reach = states[followsBareStart ? last - 2 : last - 1].log.reach
+    return states[last].log.end.isKnownBelow(reach) ? reach : nil
+  }
+
+  /// Notes that an earlier line has shown a part of the step at this one.
+  mutating func date(stateAt line: SourcePosition, from rank: UInt64) {
+    guard let last = states.indices.last, states[last].position == line else { return }
+    states[last].announcedRank = rank
   }
 
   /// Notes a line that changes nothing.
@@ -76,6 +104,23 @@ struct RecordedHistory: Sendable {
     awaited = isWaiting ? min(awaited, index) : index
   }
 
+  /// Makes evidence of the latest state, and of those in which the log and the commit index reach an index.
+  mutating func markArrivals(at index: LogIndex) {
+    guard !states.isEmpty else { return }
+    states[states.count - 1].isEvidence = true
+    if !markArrival(where: { $0.log.reach >= index }) { awaitedCopies.add(index, upTo: Self.openMaximum) }
+    if !markArrival(where: { $0.commitIndex >= index }) { awaitedCommits.add(index, upTo: Self.openMaximum) }
+  }
+
+  /// Returns false if the arrival is still to come.
+  private mutating func markArrival(where hasArrived: (RecordedState) -> Bool) -> Bool {
+    let recent = (termStart..<states.count).suffix(Self.termMaximum)
+    let first = recent.last { !hasArrived(states[$0]) }.map { $0 + 1 } ?? recent.lowerBound
+    guard first < states.count else { return false }
+    states[first].isEvidence = true
+    return true
+  }
+
   mutating func markStartAsAssumed() { states[states.count - 1].deed = .mayStart }
 
   mutating func add(_ reply: Reply) {
@@ -92,7 +137,7 @@ struct RecordedHistory: Sendable {
   }
 
   mutating func add(lateRequest request: Witness, answeredAt line: SourcePosition) {
-    if lateRequests.count < Self.notableMaximum { lateRequests[line] = request }
+    if lateRequests.count < Thinning.sampleMaximum { lateRequests[line] = request }
   }
 
   /// Gives each server the one name that it has when the input ends.
@@ -126,22 +171,29 @@ struct RecordedHistory: Sendable {
     }
   }
 
-  /// Drops states from the middle of the latest term.
-  private mutating func thin() {
-    guard !keepsEveryState, states.count - termStart > 2 * Self.edgeLength else { return }
-    let middle = termStart + Self.edgeLength..<states.count - Self.edgeLength
-    let judged = middle.lowerBound...middle.upperBound
-    let unusual = judged.filter { !states[$0].isRoutine(after: states[$0 - 1]) }
-    var isKept = [Bool](repeating: false, count: middle.count)
-    for notable in [unusual, judged.filter { states[$0].isPinned }, judged.filter(commitsOlderEntry)] {
-      for place in notable.prefix(Self.notableMaximum / 2) + notable.suffix(Self.notableMaximum / 2) {
-        for kept in place - 1...place where middle.contains(kept) { isKept[kept - middle.lowerBound] = true }
-      }
+  private mutating func endTerm() {
+    if states.count > Self.shortLength {
+      let openCount = thin(keepingLast: Self.edgeLength)
+      openRoom -= max(0, openCount - Thinning.sampleMaximum)
     }
-    if unusual.count > Self.notableMaximum { hasGap = true }
+    termStart = states.count
+    termLimit = Self.termMaximum
+    awaited = LogIndex(.max)
+    awaitedCopies = []
+    awaitedCommits = []
+  }
+
+  /// Drops states from the middle of the latest term, and returns the number of open steps that remain.
+  @discardableResult
+  private mutating func thin(keepingLast count: Int) -> Int {
+    guard !keepsEveryState, states.count - termStart > Self.edgeLength + count else { return 0 }
+    let middle = termStart + Self.edgeLength..<states.count - count
+    let thinning = Thinning(states[termStart...], within: middle, room: Thinning.sampleMaximum + openRoom)
+    firstUnjudged = firstUnjudged ?? thinning.firstUnjudged
+    if firstUnjudged != nil { hasGap = true }
     var free = middle.lowerBound
     for place in middle {
-      if isKept[place - middle.lowerBound] {
+      if thinning.isKept[place - middle.lowerBound] {
         states.swapAt(free, place)
         free += 1
       } else {
@@ -149,13 +201,20 @@ struct RecordedHistory: Sendable {
       }
     }
     states.removeSubrange(free..<middle.upperBound)
+    return thinning.openCount
+  }
+}
+
+/// For indices in ascending order.
+extension [LogIndex] {
+  fileprivate mutating func add(_ index: LogIndex, upTo maximum: Int) {
+    if count < maximum { insert(index, at: partitioningIndex { $0 > index }) }
   }
 
-  private func commitsOlderEntry(at place: Int) -> Bool {
-    let index = states[place].commitIndex
-    guard index > states[place - 1].commitIndex, let term = states[place].log.term(at: index) else {
-      return false
-    }
-    return term < states[place].term
+  /// Returns whether there were any.
+  fileprivate mutating func removeAll(upTo index: LogIndex) -> Bool {
+    guard let first, first <= index else { return false }
+    removeFirst(partitioningIndex { $0 > index })
+    return true
   }
 }

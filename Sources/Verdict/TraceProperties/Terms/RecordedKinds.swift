@@ -25,7 +25,7 @@ struct RecordedKinds: Sendable {
 
   // MARK: - The kinds of lines
 
-  /// Whether no line records an action other than a start or an end.
+  /// Whether no line records an action other than a start or an end; `StateLines` keeps the states of other groups apart.
   private(set) var hasOnlyStates = true
   private(set) var hasRoleLines = false
   /// Whether a line grants a vote to another server.
@@ -38,7 +38,8 @@ struct RecordedKinds: Sendable {
   private(set) var hasWriteLines = false
   /// Whether lines other than starts and snapshots show configurations, so that a change would have one.
   private(set) var hasConfigurationLines = false
-  private(set) var snapshotConfigurations: Set<ConfigurationID> = []
+  /// Those that no recorded state need have, such as the ones in snapshots.
+  var otherConfigurations: Set<ConfigurationID> = []
 
   // MARK: - What is missing
 
@@ -123,7 +124,7 @@ struct RecordedKinds: Sendable {
     case .committed: hasCommitLines = true
     case .configurationProposed, .configurationInUse: hasConfigurationLines = true
     case .snapshotTaken(let snapshot), .snapshotInstalled(let snapshot):
-      if let id = snapshot.configuration.value { snapshotConfigurations.insert(id) }
+      if let id = snapshot.configuration.value { otherConfigurations.insert(id) }
     case .persisted: hasWriteLines = true
     case .messageSent(let message), .messageReceived(let message):
       if case .requestVoteResponse = message.body { hasVoteReplies = true }

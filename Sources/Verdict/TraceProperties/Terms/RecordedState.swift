@@ -40,6 +40,8 @@ struct RecordedState: Sendable {
   var position: SourcePosition
   /// The rank of the latest line that shows the same term and log.
   var lastRank: UInt64 = 0
+  /// The rank of an earlier line of another kind that shows a part of this step; the maximum if there is none.
+  var announcedRank = UInt64.max
   /// A lower bound unless `isTermExact`.
   var term = Term.zero
   /// The latest that the running process has shown.
@@ -65,10 +67,12 @@ struct RecordedState: Sendable {
   var isCommitWithheld = false
   /// Whether states before this one were dropped.
   var followsDropped = false
-  /// Whether its line stands for steps that `minimize` has removed, so that it is no step.
+  /// Whether its line stands for steps that have no states, such as those that `minimize` has removed, so that it is no step.
   var isSummary = false
   /// Whether the state shows who had an entry when a server committed it without support.
   var isPinned = false
+  /// Whether a proof may need the state, because it shows who had an entry that was lost or committed too early.
+  var isEvidence = false
   /// Whether a state of this term has no vote that could be read, or one that may be left over.
   var hidesVote = false
   /// Whether the line shows the state before its event.
@@ -79,6 +83,9 @@ struct RecordedState: Sendable {
 
   /// Orders the lines of one file.
   var rank: UInt64 { position.rank }
+
+  /// The rank at which the step that leads to this state is first shown.
+  var firstRank: UInt64 { min(rank, announcedRank) }
 
   /// The latest line that shows the same term and log.
   var lastPosition: SourcePosition {

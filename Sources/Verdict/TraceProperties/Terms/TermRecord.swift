@@ -81,7 +81,7 @@ struct TermRecord: Sendable {
         first = index + 1
       }
     }
-    for id in kinds.snapshotConfigurations { configurations[id] = configuration(id) }
+    for id in kinds.otherConfigurations { configurations[id] = configuration(id) }
     configurations = configurations.filter { !$0.value.voters.isEmpty }
     stays.sort { ($0.term, $0.server) < ($1.term, $1.server) }
     offices = stays.compactMap(office)

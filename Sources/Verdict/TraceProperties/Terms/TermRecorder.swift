@@ -8,15 +8,21 @@ struct TermRecorder {
     var slots: [Int] = []
   }
 
+  private typealias Lines = (histories: [RecordedHistory], kinds: RecordedKinds)
+
   private var readers = SlotArray(HistoryReader(of: ServerID(0)))
   private var groups: [Group] = []
   private var turns = TurnRecorder()
+  private var stateLines = StateLines()
   private var habits = Habits()
+  /// The habits as the states alone show them.
+  private var habitsOfStates = Habits()
   var keepsEveryState = false
 
   var groupCount: Int { groups.count }
 
-  mutating func consider(_ event: TraceEvent, _ context: EventContext) {
+  /// - Parameter isDiagnostic: whether the event is the state that a report of trouble shows in passing.
+  mutating func consider(_ event: TraceEvent, _ context: EventContext, isDiagnostic: Bool = false) {
     if event.name == .serverNamed { return }
     let slot = context.slot
     while groups.count <= context.group { groups.append(Group()) }
@@ -24,8 +30,11 @@ struct TermRecorder {
       readers[slot] = HistoryReader(of: event.server, isFromPrints: context.dialect.isFromPrints)
       readers[slot].history.keepsEveryState = keepsEveryState
       groups[context.group].slots.append(slot)
+      if stateLines.follows(group: context.group) { stateLines.add(readers[slot], slot: slot) }
     }
     groups[context.group].kinds.note(context.dialect)
+    let isState = event.isStateLine && !isDiagnostic
+    prepareStateLines(for: event, context, isState: isState)
     groups[context.group].kinds.note(event)
     if context.state.isWhole, omitsEntries(before: event, context) {
       groups[context.group].kinds.omitsEntries = true
@@ -40,31 +49,82 @@ struct TermRecorder {
     } else if followsTurns, turns.isTurn(readers[slot].history, at: event.position, inGroup: context.group) {
       keepLatestStates(inGroup: context.group)
     }
-    if !context.dialect.showsMessages { pinEarlyCommit(at: event.position, context) }
+    readers.markEvidence(for: event, context, among: groups[context.group].slots, groups[context.group].kinds)
+    guard stateLines.follows(group: context.group), let state = readers[slot].history.states.last else {
+      return
+    }
+    if isState { return stateLines.settle(slot: slot, at: state) }
+    stateLines.read(other: event, context, reaching: state)
+  }
+
+  /// Does what must precede the reading of an event into the history of all lines.
+  private mutating func prepareStateLines(for event: TraceEvent, _ context: EventContext, isState: Bool) {
+    let group = context.group
+    if !isState, stateLines.isAlone(inGroup: group) {
+      stateLines.separate(group: group, from: readers, among: groups[group].slots, groups[group].kinds)
+    } else if isState, stateLines.follows(group: group) {
+      stateLines.read(state: event, context, after: readers[context.slot].history, among: groups[group].slots)
+    }
   }
 
   /// Decides the habits of the program from the lines so far; a server's log shows too few of its steps for that.
   mutating func decideHabits(_ symbols: TraceSymbols) {
-    var survey = HabitSurvey(after: symbols.run.habits)
-    for group in groups where group.kinds.isDeliberate && symbols.run.kind != .model {
-      survey.consider(histories(of: group, symbols), group.kinds)
-    }
-    habits = survey.habits
+    habits = survey(groups.indices.lazy.map { [self] in allLines(ofGroup: $0) }, symbols)
+    let hasStateLines = groups.indices.contains { stateLines.follows(group: $0) }
+    guard hasStateLines else { return }
+    habitsOfStates = survey(
+      groups.indices.lazy.map { [self] in states(ofGroup: $0) ?? allLines(ofGroup: $0) }, symbols)
   }
 
+  private func survey(_ groups: some Sequence<Lines>, _ symbols: TraceSymbols) -> Habits {
+    var survey = HabitSurvey(after: symbols.run.habits)
+    for lines in groups where lines.kinds.isDeliberate && symbols.run.kind != .model {
+      survey.consider(Self.renamed(lines.histories, symbols), lines.kinds)
+    }
+    return survey.habits
+  }
+
+  /// The record of all lines of a group.
   func record(of group: GroupID, _ symbols: TraceSymbols, omissions: Omissions, hasUnrecordedChange: Bool)
     -> TermRecord
   {
-    var own = Int(group.rawValue) < groups.count ? groups[Int(group.rawValue)] : Group()
-    own.kinds.omissions = omissions
-    if !omissions.isEmpty { own.kinds.omitsEntries = true }
-    if symbols.run.kind == .model { own.kinds.noteModel() }
-    own.kinds.hasUnrecordedChange = hasUnrecordedChange
-    return TermRecord(of: group, histories(of: own, symbols), own.kinds, habits: habits) { symbols[$0] }
+    var (histories, kinds) = allLines(ofGroup: Int(group.rawValue))
+    kinds.omissions = omissions
+    if !omissions.isEmpty { kinds.omitsEntries = true }
+    if symbols.run.kind == .model { kinds.noteModel() }
+    kinds.hasUnrecordedChange = hasUnrecordedChange
+    histories = Self.renamed(histories, symbols)
+    return TermRecord(of: group, histories, kinds, habits: habits) { symbols[$0] }
   }
 
-  private func histories(of group: Group, _ symbols: TraceSymbols) -> [RecordedHistory] {
-    var histories = group.slots.map { readers[$0].history }
+  /// The record of a group's states alone; nil unless they stand among other lines, and skip no step that those show.
+  func recordOfStates(of group: GroupID, _ symbols: TraceSymbols, hasUnrecordedChange: Bool) -> TermRecord? {
+    let number = Int(group.rawValue)
+    guard symbols.run.kind != .model, var lines = states(ofGroup: number) else { return nil }
+    // The states need not show the configurations that other lines do.
+    let hasOtherConfigurations =
+      groups[number].kinds.hasConfigurationLines && !lines.kinds.hasConfigurationLines
+    if hasOtherConfigurations || !groups[number].kinds.otherConfigurations.isEmpty {
+      let shown = allLines(ofGroup: number).histories.flatMap { $0.states.compactMap(\.configuration) }
+      lines.kinds.otherConfigurations = groups[number].kinds.otherConfigurations.union(shown)
+    }
+    lines.kinds.hasUnrecordedChange = hasUnrecordedChange
+    let histories = Self.renamed(lines.histories, symbols)
+    return TermRecord(of: group, histories, lines.kinds, habits: habitsOfStates) { symbols[$0] }
+  }
+
+  private func allLines(ofGroup number: Int) -> Lines {
+    let group = number < groups.count ? groups[number] : Group()
+    return (group.slots.map { readers[$0].history }, group.kinds)
+  }
+
+  private func states(ofGroup number: Int) -> Lines? {
+    guard number < groups.count else { return nil }
+    return stateLines.histories(ofGroup: number, slots: groups[number].slots, beside: readers)
+  }
+
+  private static func renamed(_ histories: [RecordedHistory], _ symbols: TraceSymbols) -> [RecordedHistory] {
+    var histories = histories
     for place in histories.indices where symbols.hasUnions { histories[place].rename(symbols.canonical) }
     return histories
   }
@@ -92,27 +152,9 @@ struct TermRecorder {
     }
     return write.lastLogIndex.value ?? .zero > context.state.log.exactEnd ?? LogIndex(.max)
   }
+}
 
-  /// Keeps the states around a commit, unless the lines so far already support it.
-  private mutating func pinEarlyCommit(at line: SourcePosition, _ context: EventContext) {
-    guard let commit = readers[context.slot].history.commit(at: line) else { return }
-    let slots = groups[context.group].slots
-    guard
-      !(commit.leads ? hasQuorum(commit, among: slots, context.symbols) : isAnnounced(commit, among: slots))
-    else { return }
-    for slot in slots { readers[slot].history.pin(awaiting: commit.commitIndex) }
-  }
-
-  private func isAnnounced(_ commit: RecordedState, among slots: [Int]) -> Bool {
-    slots.count { readers[$0].history.states.last?.commitIndex ?? .zero >= commit.commitIndex } > 1
-  }
-
-  private func hasQuorum(_ commit: RecordedState, among slots: [Int], _ symbols: TraceSymbols) -> Bool {
-    let entry = LogPosition(term: commit.term, index: commit.commitIndex)
-    let holders = slots.filter { readers[$0].history.states.last?.log.holds(entry) == true }
-      .map { readers[$0].history.server }
-    let voters: Voters =
-      commit.configuration.map { .configurations([symbols[$0]]) } ?? .count(slots.count, among: holders)
-    return voters.support { Support(holders.contains($0)) } == .supported
-  }
+extension TraceEvent {
+  /// Whether the line records no action other than a start or an end.
+  fileprivate var isStateLine: Bool { name == .observed || name == .start || name == .stop || name == .crash }
 }

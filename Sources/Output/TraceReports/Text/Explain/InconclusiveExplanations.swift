@@ -59,6 +59,10 @@ enum InconclusiveExplanations {
       name: "searchLimit", sentence: "the search for a linearizable order reached a limit",
       remedy: "Check a shorter history."),
     Reason(
+      name: "memoryLimit",
+      sentence: "a line could not be judged, because its evidence did not fit into memory",
+      remedy: "The report cites the first such line. Check a shorter run."),
+    Reason(
       name: "unreadElectionLines",
       sentence: "lines that could prove a violation were unreadable or not checked",
       remedy:

@@ -33,6 +33,8 @@ struct ServerHistories {
   private var events: [TraceEvent] = []
   /// Whether an operation is missing, which could explain any result.
   private var isPartial = false
+  /// The first operation for which there is no room.
+  private var unjudged: UnjudgedLine?
   private(set) var unusedEvidence: [UnusedEvidence] = []
 
   /// Takes in a call or a return that belongs to no ordered history.
@@ -43,7 +45,10 @@ struct ServerHistories {
     }
     // In an ordered source, this is a repeated request.
     guard !dialect.isOrdered else { return }
-    isPartial = isPartial || followsGap || events.count == Self.eventMaximum
+    if !isPartial, events.count == Self.eventMaximum {
+      unjudged = UnjudgedLine(subject: .operation, position: event.position)
+    }
+    isPartial = isPartial || followsGap || unjudged != nil
     if isPartial || events.first.map({ Place($0) != Place(event) }) == true {
       unusedEvidence.note(.unorderedOperations, at: event)
     }
@@ -54,6 +59,11 @@ struct ServerHistories {
   ///
   /// - Returns: a line that is wrong only if the file's order is that of all servers.
   func add(to findings: inout [Findings], _ names: ServerNames) -> SourcePosition? {
+    if let unjudged {
+      for i in findings.indices where findings[i].property.isAboutClients {
+        findings[i].leaveUnjudged(unjudged)
+      }
+    }
     guard !events.isEmpty, !isPartial else { return nil }
     let kinds = findings.map(\.property).filter(\.isAboutClients)
     let places = events.map { Place($0) }.uniqued

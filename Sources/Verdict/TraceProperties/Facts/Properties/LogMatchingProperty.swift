@@ -15,28 +15,31 @@ extension PropertyKind {
 /// Raft §5.3 and Figure 3.
 ///
 /// By induction it is enough that an entry's index and term determine its payload and the term of the entry before it. In the tree,
-/// a branch has one start, which decides the terms at any distance. A window of recent entries has their payloads, and the two lines
+/// a branch has one start, which decides the terms at any distance. A table of entries has their payloads, and the two lines
 /// that make the shortest proof.
 struct LogMatchingProperty: FactProperty {
   static let readsCarriedState = true
 
-  private struct Key: MixedKey {
-    var group: Int
-    var position: LogPosition
-
-    var mixed: UInt64 {
-      position.index.spread(inLog: position.term.rawValue.mixed &+ UInt64(group))
-    }
-  }
-
   /// What the first lines showed of an entry, and where.
-  private struct Known {
+  private struct Known: Archivable {
     var payload: PayloadHash?
     var payloadLine = Line()
     var previousTerm: Term?
     var previousLine = Line()
     /// The line that shows the predecessor, if it is another.
     var predecessorLine: Cited<HeldEntry.Source>?
+
+    init() {}
+
+    init(_ archived: Cited<(digest: PayloadHash, form: Bool)>, at index: LogIndex) {
+      payload = archived.value.digest
+      payloadLine = Line(position: archived.position, server: archived.server, isApplied: archived.value.form)
+    }
+
+    /// The tree has the predecessor, so only the payload is kept; the form says whether its line applies the entry.
+    var archived: Cited<(digest: PayloadHash, form: Bool)>? {
+      payload.map { Cited(($0, payloadLine.isApplied), at: payloadLine.position, of: payloadLine.server) }
+    }
   }
 
   /// A line, kept small; it becomes a witness when it is needed.
@@ -52,7 +55,7 @@ struct LogMatchingProperty: FactProperty {
     }
   }
 
-  private var entries = BoundedTable<Key, Known>(capacity: 1 << 17)
+  private var entries = DigestTable<Known>(capacity: 1 << 17)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     context.forEachEntry(of: event) { note($0, event, context, &findings) }
@@ -98,7 +101,8 @@ struct LogMatchingProperty: FactProperty {
     let entry = shown.entry
     let previous = shown.previousTerm
     guard let position = entry.position.value, previous != nil || entry.payload.isKnown else { return }
-    let key = Key(group: context.group, position: position)
+    let key = GroupIndex(group: context.group, term: position.term, index: position.index)
+    if entry.payload.isKnown, entries.mayHaveForgotten(key) { findings.cannotCompare(at: event) }
     let line = Line(position: shown.line.position, server: event.server, isApplied: event.showsAppliedEntry)
     let known = entries.update(key, initial: Known()) { known in
       let earlier = known

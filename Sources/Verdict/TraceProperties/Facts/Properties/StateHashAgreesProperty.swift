@@ -14,48 +14,73 @@ extension PropertyKind {
 ///
 /// Raft §5.4.3 (State Machine Safety), seen at the state machine · etcd: HashKV.
 struct StateHashAgreesProperty: FactProperty {
-  private var states = BoundedTable<GroupIndex, Cited<PayloadHash>>(capacity: 1 << 16)
-  private var snapshots = BoundedTable<GroupIndex, (content: PayloadHash, line: Witness)>(capacity: 1 << 12)
+  /// The first line that shows a digest of the state at an index.
+  private struct Shown: Archivable {
+    enum Form: Hashable {
+      case hash
+      case taken(Observed<Term>)
+      case installed(Observed<Term>)
+    }
+
+    let line: Cited<(digest: PayloadHash, form: Form)>
+
+    var archived: Cited<(digest: PayloadHash, form: Form)>? { line }
+
+    init(_ line: Cited<(digest: PayloadHash, form: Form)>, at index: LogIndex) { self.line = line }
+
+    func witness(at index: LogIndex) -> Witness {
+      func snapshot(_ term: Observed<Term>) -> Snapshot {
+        Snapshot(lastIncludedIndex: index, lastIncludedTerm: term, content: .known(line.value.digest))
+      }
+      return switch line.value.form {
+      case .hash: line.witness(.stateHash(index, line.value.digest))
+      case .taken(let term): line.witness(.tookSnapshot(snapshot(term)))
+      case .installed(let term): line.witness(.installedSnapshot(snapshot(term)))
+      }
+    }
+  }
+
+  private var states = DigestTable<Shown>(capacity: 1 << 16)
+  /// A snapshot's payload stands for the state at its index.
+  private var snapshots = DigestTable<Shown>(capacity: 1 << 12)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     switch event.kind {
-    case .snapshotTaken(let snapshot): compare(snapshot, .tookSnapshot(snapshot), event, context, &findings)
+    case .snapshotTaken(let snapshot):
+      compare(snapshot, as: .taken(snapshot.lastIncludedTerm), event, &findings)
     case .snapshotInstalled(let snapshot):
-      compare(snapshot, .installedSnapshot(snapshot), event, context, &findings)
+      compare(snapshot, as: .installed(snapshot.lastIncludedTerm), event, &findings)
     default: break
     }
     guard let hash = event.observation.stateHash.value, let index = event.observation.lastApplied.value else {
       return
     }
-    let known = states.update(GroupIndex(group: context.group, index: index), initial: Cited(hash, by: event))
-    { $0 }
-    guard known.position != event.position else { return }
-    findings.tested()
-    guard known.value != hash else { return }
-    findings.violate(
-      Violation(
-        property: .stateHashAgrees, group: event.group, clash: .stateHashesDiffer(index, known.value, hash),
-        witnesses: [known.witness(.stateHash(index, known.value)), event.witness(.stateHash(index, hash))]))
+    Self.compare(Cited((hash, .hash), by: event), at: index, in: &states, event, &findings)
   }
 
-  /// A snapshot's payload stands for the state at its index.
   private mutating func compare(
-    _ snapshot: Snapshot, _ shown: Statement, _ event: TraceEvent, _ context: EventContext,
-    _ findings: inout Findings
+    _ snapshot: Snapshot, as form: Shown.Form, _ event: TraceEvent, _ findings: inout Findings
   ) {
     guard let content = snapshot.content.value else { return }
-    let index = snapshot.lastIncludedIndex
-    let line = event.witness(shown)
-    let known = snapshots.update(GroupIndex(group: context.group, index: index), initial: (content, line)) {
-      $0
-    }
-    guard known.line != line else { return }
+    let line = Cited((digest: content, form: form), by: event)
+    Self.compare(line, at: snapshot.lastIncludedIndex, in: &snapshots, event, &findings)
+  }
+
+  private static func compare(
+    _ line: Cited<(digest: PayloadHash, form: Shown.Form)>, at index: LogIndex,
+    in table: inout DigestTable<Shown>, _ event: TraceEvent, _ findings: inout Findings
+  ) {
+    let key = GroupIndex(group: Int(event.group.rawValue), index: index)
+    if table.mayHaveForgotten(key) { findings.cannotCompare(at: event) }
+    let shown = Shown(line, at: index)
+    let known = table.update(key, initial: shown) { $0 }
+    guard known.line.position != line.position else { return }
     findings.tested()
-    guard known.content != content else { return }
+    guard known.line.value.digest != line.value.digest else { return }
     findings.violate(
       Violation(
         property: .stateHashAgrees, group: event.group,
-        clash: .stateHashesDiffer(index, known.content, content),
-        witnesses: [known.line, line]))
+        clash: .stateHashesDiffer(index, known.line.value.digest, line.value.digest),
+        witnesses: [known.witness(at: index), shown.witness(at: index)]))
   }
 }

@@ -15,16 +15,39 @@ extension PropertyKind {
 /// Raft §5.4.3 and Figure 3.
 ///
 /// Commits and snapshots count as well as applies. In the tree, all committed entries lie on one path, which decides their terms at
-/// any distance. A window of recent indices has their payloads, and the two lines that make the shortest proof.
+/// any distance. A table of indices has their payloads, and the two lines that make the shortest proof.
 struct StateMachineSafetyProperty: FactProperty {
   static let readsCarriedState = true
 
   /// What was first shown of the entry at an index: its term and its payload, each with the line that showed it.
-  private struct Committed {
+  private struct Committed: Archivable {
+    struct Form: Hashable {
+      let term: Observed<Term>
+      /// How many entries after this one the line commits; nil if it applies the entry.
+      let lead: UInt64?
+    }
+
     var term: Shown?
     var payload: Shown?
     /// True once a different entry was shown there: each index is reported once.
     var isContested = false
+
+    init() {}
+
+    init(_ archived: Cited<(digest: PayloadHash, form: Form)>, at index: LogIndex) {
+      let (digest, form) = archived.value
+      let entry = LogEntry(index: index, term: form.term, payload: .known(digest))
+      let line = Cited(form.lead.map { index.adding($0) }, at: archived.position, of: archived.server)
+      payload = Shown(entry: entry, line: line)
+    }
+
+    /// The tree has the term, so only the payload is kept.
+    var archived: Cited<(digest: PayloadHash, form: Form)>? {
+      guard let payload, let digest = payload.entry.payload.value else { return nil }
+      let lead = payload.line.value.map { $0.rawValue - payload.entry.index.rawValue }
+      let form = Form(term: payload.entry.term, lead: lead)
+      return Cited((digest, form), at: payload.line.position, of: payload.line.server)
+    }
 
     /// The line that shows another term or another payload than the entry has.
     func rival(of entry: LogEntry) -> Shown? {
@@ -57,10 +80,10 @@ struct StateMachineSafetyProperty: FactProperty {
     }
   }
 
-  /// The most entries of one commit whose payloads are compared.
+  /// The most entries of one commit whose payloads are compared; Log Matching covers the others, if they have terms.
   private static let batchMaximum: UInt64 = 32
 
-  private var committed = BoundedTable<GroupIndex, Committed>(capacity: 1 << 17)
+  private var committed = DigestTable<Committed>(capacity: 1 << 17)
   /// The last entry that a server's state showed to be committed, which most lines only repeat.
   private var latest = SlotArray<LogEntry?>(nil)
 
@@ -98,10 +121,11 @@ struct StateMachineSafetyProperty: FactProperty {
     guard context.state.knowsLog || event.observedLog != nil else { return }
     let known = context.state.before.commitIndex?.value ?? .zero
     var index = event.committedEntry?.index == last ? last.previous : last
-    while index > known, last.rawValue - index.rawValue < Self.batchMaximum,
-      !findings.hasViolation(in: event.group)
-    {
-      if let held = context.state.entry(at: index, after: event), held.entry.payload.isKnown {
+    while index > known, !findings.hasViolation(in: event.group) {
+      let held = context.state.entry(at: index, after: event)
+      let hasOnlyPayload = held?.entry.payload.isKnown == true && held?.entry.term.isKnown == false
+      guard last.rawValue - index.rawValue < Self.batchMaximum || hasOnlyPayload else { return }
+      if let held, held.entry.payload.isKnown {
         note(
           Shown(entry: held.entry, line: Cited(last, by: event), origin: held.line), event, context, &findings
         )
@@ -150,6 +174,7 @@ struct StateMachineSafetyProperty: FactProperty {
     guard entry.term.isKnown || entry.payload.isKnown, entry.index > .zero else { return }
     findings.tested()
     let key = GroupIndex(group: context.group, index: entry.index)
+    if entry.payload.isKnown, committed.mayHaveForgotten(key) { findings.cannotCompare(at: event) }
     let rival: Shown? = committed.update(key, initial: Committed()) { known in
       let rival = known.rival(of: entry)
       if known.term == nil, entry.term.isKnown { known.term = now }

@@ -37,3 +37,10 @@ struct BoundedTableTests {
     #expect(table[Key(index: 1)] == nil)
   }
 }
+
+extension BoundedTable {
+  fileprivate mutating func update(_ key: Key, initial: Value, _ change: (inout Value) -> Void) {
+    let number = entry(for: key) ?? insert(initial, for: key) { _, _ in }
+    change(&self[entry: number])
+  }
+}

@@ -1,0 +1,85 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@testable import TraceProperties
+
+@Suite("Neither other lines nor further steps hide a wrong step")
+struct HiddenStepTests {
+  private static let seeds = TestScale.seeds(full: 8)
+
+  private func run(_ fault: StretchedRun.Fault?, seed: UInt64, rounds: Int, otherLines: Int?) -> StretchedRun
+  {
+    var run = StretchedRun(seed: seed, otherLinesOnceIn: otherLines)
+    let elections = seed.isMultiple(of: 3) ? 30 : nil
+    run.stretch(rounds: rounds + Int(seed % 7), electionsOnceIn: elections)
+    if let fault { run.commit(fault) }
+    run.stretch(rounds: rounds, electionsOnceIn: elections)
+    return run
+  }
+
+  @Test(arguments: StretchedRun.Fault.allCases, seeds)
+  func `True lines of other kinds hide nothing`(fault: StretchedRun.Fault, seed: UInt64) throws {
+    for rarity in [nil, 1, 3, 20] {
+      let result = try run(fault, seed: seed, rounds: 2, otherLines: rarity).check()
+      #expect(result.verdict == .violates, "another line at one step in \(rarity ?? 0)")
+    }
+  }
+
+  @Test(arguments: StretchedRun.Fault.allCases, seeds)
+  func `Harmless steps hide nothing`(fault: StretchedRun.Fault, seed: UInt64) throws {
+    let rarity = seed.isMultiple(of: 2) ? 10 : nil
+    #expect(try run(fault, seed: seed, rounds: 130, otherLines: rarity).check().verdict == .violates)
+  }
+
+  @Test(arguments: [nil, 1, 10], seeds)
+  func `A correct run still conforms`(rarity: Int?, seed: UInt64) throws {
+    let report = try run(nil, seed: seed, rounds: 130, otherLines: rarity).check().report
+    #expect(report.verdict == .conforms, "\(report.alarms)")
+    #expect(report.doubts.isEmpty)
+  }
+
+  @Test func `An old entry is removed, although its leader has many later terms`() throws {
+    let terms = (2...40).map { "a C\($0); b F\($0) >; b >a; a L\($0); a +; b +;" }.joined()
+    let sketch = "a C1; b F1 >a; a L1; a =11; b =11; c F1 =11;" + terms + "c F40; *c =1"
+    let run = SketchedRun(sketch, as: .printedStates)
+    let result = try run.check(isComplete: true, isOrdered: true, voters: "3")
+    let lines = result.report.conformance?.refutations.map { result.symbols.describe($0.position) }
+    #expect(lines == Array(run.wrongLines))
+  }
+
+  @Test func `States that are only polled are no record of every step`() throws {
+    func poll(_ server: String, _ role: String, vote: String) -> String {
+      #"{"event":"observed","server":"\#(server)","after":{"currentTerm":1,"role":"\#(role)","votedFor":\#(vote)}}"#
+    }
+    func change(to role: String) -> String {
+      #"{"event":"roleChanged","server":"a","role":"\#(role)","after":{"currentTerm":1}}"#
+    }
+    let starts = ["a", "b", "c"].map { #"{"event":"start","server":"\#($0)","after":{"currentTerm":0}}"# }
+    let polls = [
+      poll("a", "leader", vote: #""a""#), poll("b", "follower", vote: #""a""#),
+      poll("c", "follower", vote: "null"),
+    ]
+    let lines = starts + [change(to: "candidate"), change(to: "leader")] + polls
+    #expect(try StretchedRun.check(lines).verdict != .violates)
+    #expect(try StretchedRun.check(starts + polls).verdict == .violates)
+  }
+
+  @Test(.long) func `Any number of restarts that lose nothing conforms`() throws {
+    var run = StretchedRun(seed: 1)
+    run.stretch(rounds: 18_000)
+    #expect(try run.check().verdict == .conforms)
+  }
+
+  @Test(.long) func `A step for which there is no room is cited`() throws {
+    var run = StretchedRun(seed: 1)
+    for _ in 0..<100 { run.loseSpareCopy() }
+    #expect(try run.check().verdict == .conforms)
+    for _ in 0..<6_000 { run.loseSpareCopy() }
+    let report = try run.check().report
+    #expect(report.verdict == .inconclusive)
+    #expect(report.status(.voteDurable) == .notObservable)
+    #expect(report.unjudgedLine?.subject == .step)
+  }
+}
