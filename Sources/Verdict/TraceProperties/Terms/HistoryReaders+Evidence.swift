@@ -5,7 +5,7 @@ import TraceCore
 extension SlotArray<HistoryReader> {
   /// - Parameter slots: those of the event's group.
   mutating func markEvidence(
-    for event: TraceEvent, _ context: EventContext, among slots: [Int], _ kinds: RecordedKinds
+    for event: TraceEvent, _ context: EventContext, among slots: [Int], showsTimeOfSupport: Bool
   ) {
     guard !context.dialect.showsMessages else { return }
     if let lost = self[context.slot].history.lostIndex(at: event.position) {
@@ -15,7 +15,7 @@ extension SlotArray<HistoryReader> {
     let voters = commit.leads ? voters(of: commit, in: event.group, among: slots, context.symbols) : nil
     guard !isSupported(commit, by: voters, among: slots) else { return }
     for slot in slots { self[slot].history.pin(awaiting: commit.commitIndex) }
-    guard kinds.showsTimeOfSupport, isDenied(commit, by: voters, among: slots) else { return }
+    guard showsTimeOfSupport, isDenied(commit, by: voters, among: slots) else { return }
     for slot in slots { self[slot].history.markArrivals(at: commit.commitIndex) }
   }
 
@@ -60,7 +60,7 @@ extension SlotArray<HistoryReader> {
 
 extension RecordedKinds {
   /// Whether the order of lines can prove that a commit came before its support.
-  fileprivate var showsTimeOfSupport: Bool {
+  var showsTimeOfSupport: Bool {
     isOrdered && isComplete && !hasAcknowledgements && (hasOnlyStates || hasAppendLines)
   }
 }

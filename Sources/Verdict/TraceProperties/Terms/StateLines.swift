@@ -75,7 +75,8 @@ struct StateLines {
       leads[slot].changed.formIntersection(groups[context.group].shown.subtracting(stated))
       if leads[slot].changed.isEmpty { leads[slot].rank = .max }
     }
-    readers.markEvidence(for: event, context, among: slots, groups[context.group].kinds)
+    readers.markEvidence(
+      for: event, context, among: slots, showsTimeOfSupport: groups[context.group].kinds.showsTimeOfSupport)
   }
 
   /// Notes a server's values after a state, a start or an end.
@@ -104,9 +105,15 @@ struct StateLines {
   func histories(ofGroup group: Int, slots: [Int], beside all: SlotArray<HistoryReader>)
     -> (histories: [RecordedHistory], kinds: RecordedKinds)?
   {
-    guard follows(group: group), !slots.contains(where: { readers[$0].history.states.isEmpty }) else {
-      return nil
+    guard follows(group: group) else { return nil }
+    let stateless = slots.filter { readers[$0].history.states.isEmpty }
+    let slots = slots.filter { !readers[$0].history.states.isEmpty }
+    // Another file may have lines of the same servers that change nothing.
+    let servers = Set(slots.map { readers[$0].history.server })
+    let addsNothing = stateless.allSatisfy {
+      servers.contains(all[$0].history.server) && !leads[$0].changed.goesBeyondTerm
     }
+    guard addsNothing else { return nil }
     let printedCount = slots.reduce(0) { count, slot in
       count + readers[slot].history.states.dropFirst().count { $0.deed == .shows }
     }
@@ -143,6 +150,8 @@ private struct Variables: OptionSet {
 }
 
 extension Variables {
+  var goesBeyondTerm: Bool { !isSubset(of: .term) }
+
   init(statedBy event: TraceEvent) {
     self = []
     if event.observation.currentTerm.isKnown { insert(.term) }

@@ -49,7 +49,9 @@ struct TermRecorder {
     } else if followsTurns, turns.isTurn(readers[slot].history, at: event.position, inGroup: context.group) {
       keepLatestStates(inGroup: context.group)
     }
-    readers.markEvidence(for: event, context, among: groups[context.group].slots, groups[context.group].kinds)
+    readers.markEvidence(
+      for: event, context, among: groups[context.group].slots,
+      showsTimeOfSupport: groups[context.group].kinds.showsTimeOfSupport)
     guard stateLines.follows(group: context.group), let state = readers[slot].history.states.last else {
       return
     }

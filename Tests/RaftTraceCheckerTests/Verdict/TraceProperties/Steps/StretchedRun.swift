@@ -113,12 +113,14 @@ struct StretchedRun {
 
   private mutating func campaign(_ candidate: Int) {
     let term = servers.map(\.term).reduce(0, max) + 1
-    step(candidate) { ($0.role, $0.term, $0.vote) = ("candidate", term, candidate) }
+    step(candidate) {
+      $0 = Server(role: "candidate", term: term, vote: candidate, log: $0.log, commit: $0.commit)
+    }
   }
 
   private mutating func follow(_ candidate: Int, at server: Int, votes: Bool) {
     let term = servers[candidate].term
-    step(server) { ($0.role, $0.term, $0.vote) = ("follower", term, votes ? candidate : nil) }
+    step(server) { $0 = Server(term: term, vote: votes ? candidate : nil, log: $0.log, commit: $0.commit) }
   }
 
   private mutating func elect(_ candidate: Int, isAlone: Bool = false) {
