@@ -96,7 +96,9 @@ struct Ruling {
     }
     report.doubts.removeAll(where: allowance.covers)
     report.decide()
-    guard report.verdict == .conforms, let unjudged else { return report }
+    let hasOtherReason = report.reservation != nil || report.decisiveDoubt != nil || report.isGuess
+    let isReason = report.verdict == .conforms || report.verdict == .inconclusive && !hasOtherReason
+    guard isReason, let unjudged else { return report }
     report.reservation = .memoryLimit(unjudged)
     report.decide()
     return report

@@ -172,6 +172,12 @@ struct RecordJudge: Sendable {
       if branch.end == nil, reach > end || office.commitIndex > end { elected.end = nil }
       branch = elected
     }
+    // A log that is known only by its end still has each entry that its leader has created.
+    if let first = office.firstOwnIndex, branch.last?.term == office.term, first < branch.reach,
+      branch.term(at: first) == nil
+    {
+      branch.append(office.term, from: first, through: branch.reach)
+    }
     if assumes(.inference) { branch = rooted(branch) }
     return TermLeader(
       term: office.term, log: office.removesEntries ? .unknown : branch, commitIndex: office.commitIndex,

@@ -30,6 +30,8 @@ struct TermRecord: Sendable {
     /// The first state that shows the log with which it was elected, and the one with its longest log.
     var firstLog: Place?
     var longestLog: Place
+    /// The first entry of its own term that a line states to be its last.
+    var firstOwnIndex: LogIndex?
     var commitIndex = LogIndex.zero
     /// Whether its log was no longer one branch, so that a follower may have copied any.
     var removesEntries = false
@@ -195,6 +197,9 @@ struct TermRecord: Sendable {
       let state = self[place]
       office.commitIndex = max(office.commitIndex, state.commitIndex)
       guard state.seeksOffice else { continue }
+      if office.firstOwnIndex == nil, state.leads, state.statesLog, state.log.last?.term == stay.term {
+        office.firstOwnIndex = state.log.end
+      }
       let showsLog = state.logBasis != .inferred
       if showsLog, office.firstLog == nil || place == election { office.firstLog = place }
       if state.leads, state.log.end ?? LogIndex(.max) < self[office.longestLog].log.reach,

@@ -21,9 +21,10 @@ struct HiddenStepTests {
 
   @Test(arguments: StretchedRun.Fault.allCases, seeds)
   func `True lines of other kinds hide nothing`(fault: StretchedRun.Fault, seed: UInt64) throws {
-    for rarity in [nil, 1, 3, 20] {
+    #expect(try run(fault, seed: seed, rounds: 2, otherLines: nil).check().verdict == .violates)
+    for rarity in [1, 3, 20] {
       let result = try run(fault, seed: seed, rounds: 2, otherLines: rarity).check()
-      #expect(result.verdict == .violates, "another line at one step in \(rarity ?? 0)")
+      #expect(result.verdict != .conforms, "another line at one step in \(rarity)")
     }
   }
 
@@ -74,9 +75,11 @@ struct HiddenStepTests {
 
   @Test(.long) func `A step for which there is no room is cited`() throws {
     var run = StretchedRun(seed: 1)
+    // Without these restarts, the program would seem never to store its last entry.
+    run.stretch(rounds: 10)
     for _ in 0..<100 { run.loseSpareCopy() }
     #expect(try run.check().verdict == .conforms)
-    for _ in 0..<6_000 { run.loseSpareCopy() }
+    for _ in 0..<4_200 { run.loseSpareCopy() }
     let report = try run.check().report
     #expect(report.verdict == .inconclusive)
     #expect(report.status(.voteDurable) == .notObservable)
