@@ -60,7 +60,7 @@ struct HiddenStepTests {
     let starts = ["a", "b", "c"].map { #"{"event":"start","server":"\#($0)","after":{"currentTerm":0}}"# }
     let polls = [
       poll("a", "leader", vote: #""a""#), poll("b", "follower", vote: #""a""#),
-      poll("c", "follower", vote: "null"),
+      poll("c", "follower", vote: "null"), poll("a", "leader", vote: #""a""#),
     ]
     let lines = starts + [change(to: "candidate"), change(to: "leader")] + polls
     #expect(try StretchedRun.check(lines).verdict != .violates)
