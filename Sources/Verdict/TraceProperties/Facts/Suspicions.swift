@@ -44,7 +44,7 @@ struct Suspicions {
       return first == second ? a.position < b.position : first < second
     }
     ruling.frame = report
-    ruling.doubtedProperties = doubtedProperties(in: report)
+    ruling.doubtedProperties.merge(doubtedProperties(in: report)) { _, suspicion in suspicion }
   }
 
   private func doubtedProperties(in report: CheckReport) -> [PropertyKind: String] {
