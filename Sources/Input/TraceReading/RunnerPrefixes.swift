@@ -7,6 +7,7 @@
 /// | cargo test | `test a::x ... ` |
 /// | pytest -s, unittest, JUnit 4, cargo test -q | a mark for each earlier test, such as `.` or `F` |
 /// | GoogleTest | the line `[ RUN      ] A.X` |
+/// | TAP, as of node --test | the line `ok 1 - x`, or `# Subtest: x` |
 /// | Gradle | the line `A > x() STANDARD_ERROR` |
 /// | captured output of pytest and cargo test | the line `___ test_x ___` or `---- a::x stdout ----` |
 struct RunnerPrefixes: Hashable, Sendable {
@@ -53,8 +54,12 @@ struct RunnerPrefixes: Hashable, Sendable {
     if line.matches("test") {
       return line.matches("test ") ? cargoHeading(in: line) : Self.unittestHeading(in: line)
     }
+    if line.matches("# Subtest: ") { return Self.wholeLine(line, naming: 11..<line.count) }
+    let isResultOfTAP = line.matches("ok ") && line.byte(3).isDigit || line.matches("not ok ")
+    if isResultOfTAP { return Prefix(end: 0) }
     if line.matches("[ RUN      ] ") { return Self.wholeLine(line, naming: 13..<line.count) }
     if line.matches("---- "), line.count > 17, Self.ends(line, with: " stdout ----") {
+      mayRunThreads = false
       return Self.wholeLine(line, naming: 5..<line.count - 12)
     }
     if line.matches("_"), Self.ends(line, with: "_") {

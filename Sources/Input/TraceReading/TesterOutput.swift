@@ -164,6 +164,8 @@ package struct TesterOutput: Hashable, Sendable {
   private mutating func take(_ prefix: RunnerPrefixes.Prefix) {
     programStart = prefix.end
     if let test = prefix.test { return begin(test[...], .idle) }
+    // Go prints no marks, so one within its test is the program's.
+    guard stage != .announced else { return }
     latestBoundary = prefix.marks.isEmpty ? .result : .progress
     if !prefix.marks.isEmpty { showsProgress = true }
     for mark in prefix.marks {

@@ -1214,6 +1214,7 @@
       - closed the tcp streaming connection
       - closed an existing tcp streaming connection
       - failed to find remote peer in cluster
+      - failed to find member * in cluster
     hashicorp-raft:
       - "heartbeat timeout*reached, starting election"
       - rejecting pre-vote request since we

@@ -27,6 +27,7 @@ package struct PrintedStateReader: TraceReader {
   private var formerServers: Set<LineOwner> = []
   /// Whether a test has failed after a start that no line of the tester announces.
   private var failsInUnannouncedRun = false
+  private var failsInRemarkedRun = false
   /// Whether the records of parallel tests may alternate, so that no further one is read.
   private var mixesTests = false
   private var hasEnded = false
@@ -95,6 +96,8 @@ package struct PrintedStateReader: TraceReader {
     let isExplained = tally.tests.hidesBoundaries && !failsInUnannouncedRun
     if let run = runs.unannounced, !isExplained {
       tally.unreadElectionLines.add(.unmarkedRun, line: run.line)
+    } else if let run = runs.remarked, failsInRemarkedRun {
+      tally.unreadElectionLines.add(.unmarkedRun, line: run.line)
     }
   }
 
@@ -105,7 +108,9 @@ package struct PrintedStateReader: TraceReader {
     let failedCount = tally.tests.failedCount
     let kind = tally.tests.consider(
       whole.bytes.span, line: line.number, wasIndented: whole.bytes.startIndex > 0)
-    if tally.tests.failedCount > failedCount, runs.isUnannounced { failsInUnannouncedRun = true }
+    let failsTest = tally.tests.failedCount > failedCount
+    if failsTest, runs.isUnannounced { failsInUnannouncedRun = true }
+    if failsTest, runs.isRemarked { failsInRemarkedRun = true }
     if let boundary = tally.tests.latestBoundary {
       runs.note(boundary, test: tally.tests.currentName)
       if kind == .tester { return }

@@ -42,7 +42,7 @@ enum TesterMessages {
     (["DATA RACE", "race detected"], "Go's race detector found shared state that is used without a lock."),
     (
       ["test timed out", "longer than 120 seconds"],
-      "The test did not finish. The stacks that Go prints show what each goroutine was waiting for."
+      "The test did not finish. The stack traces in its output show what was waiting."
     ),
   ]
 

@@ -27,6 +27,10 @@ struct StateLines {
     var changed: Variables = []
     /// The rank of the first line with such a change.
     var rank = UInt64.max
+    /// Whether they show several steps; that is a skip only if a state follows.
+    var hasSeveralSteps = false
+    /// Whether one has put entries on disk that no line has shown in the log.
+    var persistsUnshownEntries = false
   }
 
   private var groups = SlotArray(Group())
@@ -63,6 +67,8 @@ struct StateLines {
     groups[context.group].kinds.note(context.dialect)
     groups[context.group].kinds.note(event)
     groups[context.group].latestSlot = slot
+    let skipsSteps = leads[slot].hasSeveralSteps || event.isStart && leads[slot].persistsUnshownEntries
+    if skipsSteps { groups[context.group].status = .skipsSteps }
     if event.isStart {
       Self.addUnprintedState(to: &readers[slot].history, of: whole, leads[slot])
       leads[slot] = Lead()
@@ -73,6 +79,7 @@ struct StateLines {
       let stated = Variables(statedBy: event)
       groups[context.group].shown.formUnion(stated)
       leads[slot].changed.formIntersection(groups[context.group].shown.subtracting(stated))
+      if stated.contains(.log) { leads[slot].persistsUnshownEntries = false }
       if leads[slot].changed.isEmpty { leads[slot].rank = .max }
     }
     readers.markEvidence(
@@ -87,14 +94,18 @@ struct StateLines {
   /// - Parameter state: the server's state from all its lines, including this one.
   mutating func read(other event: TraceEvent, _ context: EventContext, reaching state: RecordedState) {
     let slot = context.slot
-    let changed = leads[slot].headway.advance(to: state, by: event)
+    var changed = leads[slot].headway.advance(to: state, by: event)
+    if case .persisted(let write) = event.kind, write.lastLogIndex.value.isKnownAbove(state.log.reach) {
+      leads[slot].persistsUnshownEntries = true
+      changed.insert(.log)
+    }
     let continuesHandler = groups[context.group].latestSlot == slot
     groups[context.group].latestSlot = slot
     guard !changed.isEmpty else { return }
-    // One handler may write a line for each entry that it copies or commits.
-    let repeatable: Variables = state.leads ? .commit : [.log, .commit]
+    // One handler may write a line for each entry that it appends or commits.
+    let repeatable: Variables = [.log, .commit]
     let repeated = changed.intersection(leads[slot].changed).subtracting(continuesHandler ? repeatable : [])
-    if !repeated.isEmpty { groups[context.group].status = .skipsSteps }
+    if !repeated.isEmpty { leads[slot].hasSeveralSteps = true }
     leads[slot].changed.formUnion(changed)
     leads[slot].rank = min(leads[slot].rank, event.position.rank)
   }
@@ -113,7 +124,8 @@ struct StateLines {
     let addsNothing = stateless.allSatisfy {
       servers.contains(all[$0].history.server) && !leads[$0].changed.goesBeyondTerm
     }
-    guard addsNothing else { return nil }
+    let lacksEntries = slots.contains { leads[$0].persistsUnshownEntries }
+    guard addsNothing, !lacksEntries else { return nil }
     let printedCount = slots.reduce(0) { count, slot in
       count + readers[slot].history.states.dropFirst().count { $0.deed == .shows }
     }

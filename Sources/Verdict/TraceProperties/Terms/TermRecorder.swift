@@ -108,7 +108,14 @@ struct TermRecorder {
       groups[number].kinds.hasConfigurationLines && !lines.kinds.hasConfigurationLines
     if hasOtherConfigurations || !groups[number].kinds.otherConfigurations.isEmpty {
       let shown = allLines(ofGroup: number).histories.flatMap { $0.states.compactMap(\.configuration) }
-      lines.kinds.otherConfigurations = groups[number].kinds.otherConfigurations.union(shown)
+      let others = groups[number].kinds.otherConfigurations.union(shown)
+      let servers = Set(lines.histories.map(\.server))
+      let namesShownServers = others.allSatisfy {
+        Set(symbols[$0].voters) == servers && symbols[$0].outgoingVoters.isEmpty
+      }
+      // The line may show that a voter was added, which leaves the size of a quorum only if their number becomes odd.
+      let changesNoQuorum = namesShownServers && !servers.count.isMultiple(of: 2)
+      if !changesNoQuorum { lines.kinds.otherConfigurations = others }
     }
     lines.kinds.hasUnrecordedChange = hasUnrecordedChange
     let histories = Self.renamed(lines.histories, symbols)

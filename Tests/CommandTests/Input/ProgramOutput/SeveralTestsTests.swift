@@ -185,6 +185,64 @@ struct SeveralTestsTests {
     #expect(outcome.words.contains("TestA failed"), "\(outcome)")
   }
 
+  @Test(arguments: ["Iteration 2\n", "=== RUN   TestA/restart\n"], [true, false])
+  func aServerThatKeepsPartOfItsStateBeginsNoRun(heading: String, keepsLog: Bool) throws {
+    let starts = (0..<3).map { node in
+      keepsLog
+        ? Self.state(node, 0, "follower", log: Self.entry(of: 0), event: "restart")
+        : Self.state(node, 1, "follower", vote: 0, event: "restart")
+    }
+    let outcome = try check("=== RUN   TestA\n" + Self.run(leader: 0) + heading + starts.joined())
+    #expect(outcome.status == 1 && outcome.words.contains("when it restarted"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    ("=== RUN   TestA\n", "--- PASS: TestA (0s)\n=== RUN   TestB\n", ""),
+    ("a.py::test_a ", "PASSED\na.py::test_b ", ""),
+    ("", "ok 1 - agrees\n", ""),
+    ("", "", "PASS\nok  \tferry\t0.1s\n"),
+  ])
+  func aTestMayHaveOneServer(first: String, second: String, ending: String) throws {
+    let unitTest = Self.starts([0]) + Self.state(0, 1, "follower", vote: 2)
+    let outcome = try check(first + Self.run(leader: 0) + second + unitTest + ending)
+    #expect(outcome.status == 0 && outcome.words.contains("in 2 groups"), "\(outcome)")
+  }
+
+  @Test func parallelTestsMayStartOneAfterAnother() throws {
+    let paused = "=== RUN   TestA\n=== PAUSE TestA\n=== RUN   TestB\n=== PAUSE TestB\n=== CONT  TestA\n"
+    let lateLeader = Self.state(0, 1, "leader", vote: 0, log: Self.entry(of: 0), commit: 1)
+    let second = Self.starts(0..<3) + lateLeader + Self.steps(leader: 1)
+    let outcome = try check(paused + Self.run(leader: 0) + "=== CONT  TestB\n" + second)
+    #expect(outcome.status == 2 && outcome.words.contains("at the same time"), "\(outcome)")
+  }
+
+  @Test func theOutputThatCargoCapturedIsOfOneTest() throws {
+    let output = Self.run(leader: 0) + "---- t::b stdout ----\n" + Self.run(leader: 1, hasCopies: false)
+    let outcome = try check("running 2 tests\n---- t::a stdout ----\n" + output)
+    #expect(outcome.status == 1 && outcome.words.contains("t::b"), "\(outcome)")
+  }
+
+  @Test(arguments: ["Test 2: restart all servers\n", ".\n", "simulation: power failure\n"])
+  func aRemarkInAFailingTestExcusesNoLoss(remark: String) throws {
+    let runs = Self.run(leader: 0) + remark + Self.run(leader: 1)
+    let outcome = try check("=== RUN   TestA\n" + runs + "--- FAIL: TestA (0s)\nFAIL\n")
+    #expect(outcome.status == 2 && outcome.words.contains(Self.oneRunReading), "\(outcome)")
+  }
+
+  @Test(arguments: [true, false])
+  func thePackagesOfGoTestJSONAreSeparated(hasCopies: Bool) throws {
+    func records(of package: String, _ run: String) -> [String] {
+      let lines = "=== RUN   Test\(package)\n\(run)".split(separator: "\n")
+      let actions = lines.map { #""output","Test":"Test\#(package)","Output":"\#($0)\n""# } + [#""pass""#]
+      return actions.map { #"{"Action":\#($0),"Package":"\#(package)"}"# + "\n" }
+    }
+    let first = records(of: "A", Self.run(leader: 0))
+    let second = records(of: "B", Self.run(leader: 1, hasCopies: hasCopies))
+    let outcome = try check(zip(first, second).map { $0 + $1 }.joined())
+    #expect(outcome.status == (hasCopies ? 0 : 1), "\(outcome)")
+    #expect(hasCopies || outcome.words.contains("> run.log:24 "), "\(outcome)")
+  }
+
   @Test func theFailuresOfJUnit4AreRead() throws {
     let failures = """
       E

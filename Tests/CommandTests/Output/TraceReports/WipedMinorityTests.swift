@@ -30,7 +30,7 @@ struct WipedMinorityTests {
 
   @Test(
     arguments: TestScale.sample([
-      "replaced", "five-replaced", "replaced-then-failover", "former-leader-rejoins",
+      "replaced", "five-replaced", "replaced-then-failover", "replaced-then-idle", "former-leader-rejoins",
     ]))
   func afterItsRepairTheClusterIsHealthy(folder: String) throws {
     let report = try run(in: folder).words

@@ -24,6 +24,9 @@ struct LinesAhead {
     pending = records.compactMap(Self.item)[...]
   }
 
+  /// Whether the lines so far end a suite without failures, whose runner prints nothing between its tests.
+  var showsPassedSuite: Bool { tests.hidesBoundaries && tests.failedCount == 0 }
+
   /// Nil at the end of the input, or of what may be held.
   mutating func next() -> Item? {
     while pending.isEmpty, cursor.length < Self.lengthMaximum {

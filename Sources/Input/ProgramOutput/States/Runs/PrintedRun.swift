@@ -72,10 +72,13 @@ struct PrintedRun {
     return state.term <= blank?.term ?? 0 && !keepsEntries
   }
 
-  /// Whether a server starts with the term and the log that it had.
+  /// Whether a server starts with its log, or with its term and vote; it may have lost the rest.
   func isRecovered(_ state: Standing, of member: Member) -> Bool {
     guard let before = latest[member], !isEmpty(state, of: member, isStart: true) else { return false }
-    return state.term >= before.term && state.log == before.log
+    let keepsTerm = state.term >= before.term
+    let keepsLog = state.log == before.log && (keepsTerm || state.log != blank?.log)
+    let keepsVote = highestCommit > 0 && state.term == before.term && state.vote == before.vote
+    return keepsLog || keepsVote
   }
 
   /// Whether a running server of this run could take a step to a state.

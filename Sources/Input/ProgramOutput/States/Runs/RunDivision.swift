@@ -22,10 +22,12 @@ final class RunDivision {
   private(set) var remarked: UnmarkedRun?
   /// Whether the only server of the file went back to its first term, which the other files may do too.
   private(set) var mayHideRun = false
-  /// Whether the latest records show a server that starts empty again or goes back to an earlier term, within its run.
+  /// Whether the latest records show a server that starts empty again or goes back to an earlier term, before any test has ended.
   private(set) var showsSetback = false
   /// Whether the current run follows another, and no tester's line announces it.
   private(set) var isUnannounced = false
+  /// Whether only a remark announces it.
+  private(set) var isRemarked = false
   /// The name of the current run's group; empty for a first run without a name.
   private(set) var name = ""
 
@@ -37,6 +39,8 @@ final class RunDivision {
   private var heading: String?
   /// Whether the next heading has already named the run.
   private var awaitsHeading = false
+  /// The tester's lines since the latest record.
+  private var recentBoundaries: Set<TesterOutput.Boundary> = []
 
   init(_ symbols: TraceSymbols) { self.symbols = symbols }
 
@@ -48,6 +52,7 @@ final class RunDivision {
 
   func note(_ boundary: TesterOutput.Boundary, test: String) {
     if boundary.beginsTest, awaitsHeading { return awaitsHeading = false }
+    recentBoundaries.insert(boundary)
     sign = max(sign ?? .remark, boundary == .test ? .test : .boundary)
     heading = boundary.beginsTest ? test : nil
   }
@@ -86,17 +91,23 @@ final class RunDivision {
       && (run.hasProgress || run.latest[member] != nil)
     guard isAfterSign || isAnnouncedStart || mayBeReset else { return false }
 
+    let followsEnd = !recentBoundaries.isDisjoint(with: [.result, .progress])
+    let followsTest = followsEnd || recentBoundaries.contains(.test)
     let opening = RunOpening(after: run, isAnnounced: isAnnounced, ahead())
+    // A test may have only one server, which elects nobody.
+    let isShown = opening.isShown || followsTest && isStart && opening.isUnopposed
     let isOnlyServer = run.latest.count == 1 && run.latest[member] != nil
     // The other servers may have kept their state in files of their own.
     let mayHavePeers = isOnlyServer && !(isAnnounced && isEmpty) && symbols.fileNames.count > 1
-    guard isAfterSign || opening.isShown && !mayHavePeers else {
+    guard isAfterSign || isShown && !mayHavePeers else {
       if isOnlyServer, !isStart { mayHideRun = true }
       return false
     }
     let unmarked = UnmarkedRun(line: line, lostTerm: run.highestTerm, losesCommits: run.highestCommit > 0)
     isUnannounced = sign == nil && !opening.hasHeading
-    let isRemarked = sign == .remark && !opening.hasHeading && run.hasProgress
+    let mayBeWithinTest = sign == .remark || sign != nil && !followsTest && !opening.isUnopposed && isStart
+    isRemarked = mayBeWithinTest && !opening.hasHeading && run.hasProgress
+    showsSetback = !followsEnd
     if isUnannounced { unannounced = unannounced ?? unmarked }
     if isRemarked { remarked = remarked ?? unmarked }
     earlier = run
@@ -135,6 +146,7 @@ final class RunDivision {
     }
     let before = run.latest[member]
     if let before, state.term < before.term || record.namesRestart && state.term == 0 { showsSetback = true }
+    if !recentBoundaries.isEmpty { recentBoundaries = [] }
     if sign != nil { weakenSign(by: state, after: before) }
     run.note(state, of: member, isStart: record.namesRestart)
     return run.group

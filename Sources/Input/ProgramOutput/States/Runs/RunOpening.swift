@@ -20,13 +20,21 @@ struct RunOpening {
   /// Whether a started server is in a term in which none of them has campaigned.
   private var followsOthers = false
   private var isRefuted = false
+  /// Whether a started server has printed again.
+  private var hasStep = false
+  /// Whether another empty start, or the end of a suite that passed, follows.
+  private var isFollowedByEnd = false
 
   init(after run: PrintedRun, isAnnounced: Bool, _ lines: LinesAhead) {
     self.run = run
     self.isAnnounced = isAnnounced
     var lines = lines
     while !isDecided, let item = lines.next(), take(item) {}
+    if lines.showsPassedSuite { isFollowedByEnd = true }
   }
+
+  /// Whether no server of the earlier run goes on.
+  var isUnopposed: Bool { survivors.isEmpty && !isRefuted }
 
   /// Whether the lines show a new cluster.
   var isShown: Bool {
@@ -39,7 +47,8 @@ struct RunOpening {
     let fallenCount = started.count { (run.latest[$0]?.term).isKnownAbove(0) }
     guard run.marksStarts else { return fallenCount > 1 || isEveryServer && started.count > 2 }
     let isOnlyNewcomer = restartedCount == 0 && started.count == 1
-    return isEveryServer || restartedCount > 2 || hasLeader && !isOnlyNewcomer
+    let isUnitTest = restartedCount > 0 && hasStep && isFollowedByEnd
+    return isEveryServer || restartedCount > 2 || hasLeader && !isOnlyNewcomer || isUnitTest
   }
 
   private var isDecided: Bool {
@@ -62,7 +71,11 @@ struct RunOpening {
       let startsAgain = isStart && state.term == 0
       // The heading is that of the starts after it.
       if startsAgain, !hasLeader { heading = nil }
-      if startsAgain { return false }
+      if startsAgain {
+        isFollowedByEnd = true
+        return false
+      }
+      hasStep = true
       takeStep(state)
       return true
     }

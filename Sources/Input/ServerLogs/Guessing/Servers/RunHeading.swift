@@ -8,7 +8,7 @@ package struct RunHeading {
   private static let restartWords = ["restart", "reboot", "crash", "kill", "recover"]
   private static let lengthMaximum = 200
 
-  /// The noun with its number, as in `Run 2`, or a name such as `test_catch_up`; nil if the line has neither.
+  /// The noun with its number, as in `Run 2`, or a name such as `test_catch_up`; nil if the line has neither, or speaks of a restart.
   package let name: String?
 
   package init?(_ line: Span<UInt8>) {
@@ -32,9 +32,10 @@ package struct RunHeading {
     let isTitle =
       numberEnd > number && !line.byte(end).is("=") && !text.dropFirst(numberEnd).contains(where: \.isNumber)
     guard isTitle || !RaftWords.occur(in: line) else { return nil }
-    guard numberEnd > number || !Self.restartWords.contains(where: { text.contains($0) }) else { return nil }
+    let announcesRestart = Self.restartWords.contains { text.contains($0) }
+    guard numberEnd > number || !announcesRestart else { return nil }
     name =
-      numberEnd > number
+      numberEnd > number && !announcesRestart
       ? line.extracting(start..<numberEnd).extracting(first: Self.lengthMaximum).decoded : nil
   }
 }

@@ -50,6 +50,51 @@ struct HiddenStepTests {
     #expect(lines == Array(run.wrongLines))
   }
 
+  private static func state(
+    _ server: String, _ role: String, vote: String = "a", log: String = "", commit: Int = 0
+  ) -> String {
+    #"{"event":"observed","server":"\#(server)","after":{"currentTerm":1,"role":"\#(role)","#
+      + #""votedFor":"\#(vote)","commitIndex":\#(commit),"snapshotIndex":0,"log":[\#(log)]}}"#
+  }
+
+  private static let election =
+    ["a", "b", "c"].map {
+      #"{"event":"start","server":"\#($0)","after":{"currentTerm":0,"votedFor":null,"log":[]}}"#
+    } + [state("a", "candidate"), state("b", "follower"), state("c", "follower"), state("a", "leader")]
+
+  @Test(
+    arguments: [
+      ([], [#"{"event":"configurationInUse","server":"b","configuration":{"voters":["a","b","c"]}}"#]),
+      (
+        [],
+        [2, 3].map {
+          #"{"event":"roleChanged","server":"c","role":"candidate","after":{"currentTerm":\#($0)}}"#
+        }
+      ),
+      (
+        [1, 2].map { #"{"event":"entriesAppended","server":"a","entries":[{"index":\#($0),"term":1}]}"# }, []
+      ),
+    ] as [([String], [String])])
+  func `A configuration, a batch or last lines hide no commit without a quorum`(
+    before: [String], after: [String]
+  ) throws {
+    let commit = [
+      Self.state("a", "leader", log: "1,1"), Self.state("a", "leader", log: "1,1", commit: 2),
+      Self.state("b", "follower"), Self.state("c", "follower"),
+    ]
+    #expect(try StretchedRun.check(Self.election + before + commit + after).verdict == .violates)
+  }
+
+  @Test(arguments: [true, false])
+  func `A write shows a copy before its server's state does`(printsState: Bool) throws {
+    let commit = [
+      Self.state("a", "leader", log: "1"), #"{"event":"persisted","server":"b","lastLogIndex":1}"#,
+      Self.state("a", "leader", log: "1", commit: 1), Self.state("c", "follower"),
+    ]
+    let copy = printsState ? [Self.state("b", "follower", log: "1")] : []
+    #expect(try StretchedRun.check(Self.election + commit + copy).verdict == .conforms)
+  }
+
   @Test func `States that are only polled are no record of every step`() throws {
     func poll(_ server: String, _ role: String, vote: String) -> String {
       #"{"event":"observed","server":"\#(server)","after":{"currentTerm":1,"role":"\#(role)","votedFor":\#(vote)}}"#
