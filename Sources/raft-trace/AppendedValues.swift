@@ -40,7 +40,7 @@ struct AppendedValues {
     guard let secret else { return }
     let place = ReadingError.escape(symbols.describe(secret.position))
     throw Console.fail(
-      "\(place): nothing was written, because this value is a secret and clients append to its key, so masking it could change the verdict; --redact replaces all values and keeps the verdict",
+      "\(place): nothing was written, because this value is, or equals, a secret and clients append to its key, so masking it could change the verdict; --redact replaces all values and keeps the verdict",
       .undecided)
   }
 }

@@ -47,6 +47,7 @@ struct RedisPassword {
 
   private func password(ofAuth word: Range<Int>) -> Range<Int>? {
     guard !text.has(oneOf: "/.", at: word.lowerBound - 1) else { return nil }
+    if let password = passwordWithSigns(after: word) { return password }
     let all = arguments(after: word, count: 3)
     let credentials = all.map(\.content).prefix { item in !Self.options.contains { text.isWord($0, item) } }
     let isMasked = credentials.prefix(2).contains { text.has("[masked", at: $0.lowerBound) }
@@ -61,6 +62,34 @@ struct RedisPassword {
     guard !isProse(first) || text.isWord("user", first) && credentials.count > 1 else { return nil }
     if isWhole, isCapitalized, !isProse(last) { return last }
     return credentials.prefix(2).last { looksLikePassword($0) && (isCapitalized || isMixed($0)) }
+  }
+
+  /// A password that looks like a field or an option, which only its place at the end of a command tells from one.
+  private func passwordWithSigns(after word: Range<Int>) -> Range<Int>? {
+    guard text.has(" ", at: word.upperBound), endOfArgumentLabel(at: word.upperBound) == nil else {
+      return nil
+    }
+    let first = ProseWords.word(at: word.upperBound + 1, in: text)
+    let isWholeText = beginsLine(word)
+    let hasUser = isWholeText && !hasSigns(first) && text.has(" ", at: first.upperBound)
+    let last = hasUser ? ProseWords.word(at: first.upperBound + 1, in: text) : first
+    guard hasSigns(last) else { return nil }
+    let isAtEnd = last.upperBound == text.count || text.has(oneOf: "\r\n\\\"'", at: last.upperBound)
+    let endsCommand = isWholeText && isAtEnd || text.has(oneOf: ")]}", at: last.upperBound)
+    let beginsCommand = isWholeText && text.has("AUTH", at: word.lowerBound) || isCommand(word)
+    let names = [first, last].map { $0.lowerBound..<text.endOfWord(from: $0.lowerBound) }
+    let isMessage = names.contains { isProse($0) && !$0.isEmpty || Self.topics.contains(text.lowercased($0)) }
+    let isMasked = text.has("[masked", at: first.lowerBound)
+    // The first of two words may also be a password that a field follows.
+    return beginsCommand && endsCommand && !isMessage && !isMasked ? first.lowerBound..<last.upperBound : nil
+  }
+
+  private func hasSigns(_ word: Range<Int>) -> Bool {
+    guard word.count > 1, !text.has(":", at: word.upperBound - 1), !text.has("--", at: word.lowerBound) else {
+      return false
+    }
+    return text.has("-", at: word.lowerBound)
+      || text.has(oneOf: ":=", at: text.endOfWord(from: word.lowerBound, with: "_-."))
   }
 
   private func isOutcome(_ first: Range<Int>, among count: Int) -> Bool {

@@ -14,6 +14,9 @@ struct SQLPassword {
   private static var clauseLength: Int { 160 }
   private static let verbs: [StaticString] = ["create", "alter"]
   private static let accounts: [StaticString] = ["user", "role", "login"]
+  private static let privileges = ProseWords.words(
+    "all select insert update delete create drop alter usage execute connect resource dba proxy process reload super"
+  )
   /// What follows `PASSWORD` or `BY` in place of a password.
   private static let keywords = ProseWords.words(
     "password values random null expire history reuse require for default policy")
@@ -39,7 +42,7 @@ struct SQLPassword {
   }
 
   private func beginsStatement(_ word: Range<Int>) -> Bool {
-    if text.isWord("grant", word) { return true }
+    if text.isWord("grant", previous) { return Self.privileges.contains(text.lowercased(word)) }
     guard text.has(oneOf: "cCaA", at: previous.lowerBound) else { return false }
     return Self.verbs.contains { text.isWord($0, previous) }
       && Self.accounts.contains { text.isWord($0, word) }

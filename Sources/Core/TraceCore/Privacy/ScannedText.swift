@@ -231,6 +231,53 @@ package struct ScannedText {
     return start..<end
   }
 
+  /// The value in brackets that begins at an offset, with its type as in `map[…]`; nil if none does, or if it is empty.
+  func object(at start: Int) -> Range<Int>? {
+    let bracket = endOfWord(from: start, with: "_.")
+    guard has(oneOf: "{[", at: bracket), !has(oneOf: "}]", at: bracket + 1) else { return nil }
+    return start..<min(closingBracket(after: bracket + 1) + 1, count)
+  }
+
+  /// The offset of the bracket that closes the object around an offset; the end of the record if none does.
+  func closingBracket(after start: Int) -> Int {
+    let depthMaximum = 64
+    var depth = 0
+    var offset = start
+    while offset < count, !endsRecord(at: offset) {
+      if has(oneOf: "{[(", at: offset) { depth += 1 }
+      if has(oneOf: "}])", at: offset) { depth -= 1 }
+      if depth < 0 { return offset }
+      if depth > depthMaximum { return count }
+      let string = self[offset - 1].isAlphanumeric ? nil : quotedValue(at: offset)
+      offset = string.map { quoteEnd(at: $0.upperBound) ?? count } ?? offset + 1
+    }
+    return offset
+  }
+
+  /// Where the text's last closing brackets begin, if a value within brackets may have upset their balance.
+  package func endOfUnbalancedValue(at start: Int) -> Int? {
+    func surplus(_ pair: StaticString, _ range: Range<Int>) -> Int {
+      bytes[range].count { $0 == pair.utf8Start[0] } - bytes[range].count { $0 == pair.utf8Start[1] }
+    }
+    let pairs: [StaticString] = ["{}", "[]", "()"]
+    guard pairs.contains(where: { surplus($0, bytes.indices) != 0 }),
+      pairs.contains(where: { surplus($0, 0..<start) > 0 }),
+      var end = (start..<count).last(where: { has(oneOf: "}]", at: $0) })
+    else { return nil }
+    while end > start, has(oneOf: "}]", at: end - 1) { end -= 1 }
+    return end
+  }
+
+  /// Whether the path before an offset belongs to a URL.
+  func isInURL(_ offset: Int) -> Bool {
+    var start = offset
+    while offset - start < 512, self[start - 1].isAlphanumeric || has(oneOf: "_-./:[]%@", at: start - 1) {
+      start -= 1
+      if has("://", at: start) { return true }
+    }
+    return false
+  }
+
   /// The offset after a quotation mark and the backslashes before it.
   package func quoteEnd(at offset: Int) -> Int? {
     let mark = end(from: offset) { bytes[$0] == UInt8(ascii: "\\") }

@@ -64,6 +64,12 @@ enum SecretField {
   private static let publicTokens = NameEndings(publicNames)
   private static let descriptions = NameEndings(
     "id ids accessor name type file path dir hash ttl useragent " + publicNames)
+  /// The last words of keys that measure or regulate secrets, as `token_count` does.
+  private static let settings = ProseWords.words(
+    """
+    count counter total bucket buckets rate limit quota policy policies rules length size min max age expiry timeout \
+    interval attempts enabled required version ring range usage stats
+    """)
   private static let secrets = NameEndings("secret secrets")
   private static let blocks = NameEndings("tokens secrets passwords credentials")
 
@@ -103,7 +109,9 @@ enum SecretField {
     if let field = storedField(ending: part, in: text) { return field }
     for end in part.dropFirst() where text.has(oneOf: "_-.", at: end) {
       guard let field = storedField(ending: part.lowerBound..<end, in: text) else { continue }
-      return isDescription(part, in: text) ? nil : field
+      let lastSeparator = part.last { text.has(oneOf: "_-.", at: $0) } ?? end
+      let isSetting = settings.contains(text.lowercased(lastSeparator + 1..<part.upperBound))
+      return isSetting || isDescription(part, in: text) ? nil : field
     }
     return nil
   }

@@ -19,7 +19,15 @@ struct SecretPair {
   private static let valueLabels: [StaticString] = [
     "value", "val", "v", "data", "payload", "new", "old", "expected", "newvalue", "oldvalue", "prevvalue",
   ]
-  private static let verbs: [StaticString] = ["put", "set", "write", "append", "store", "cas"]
+  private static let verbs: [StaticString] =
+    [
+      "put", "set", "write", "append", "store", "setnx", "getset",
+    ] + verbsWithSeveralValues
+  private static let verbsWithSeveralValues: [StaticString] = [
+    "cas", "hset", "hmset", "hsetnx", "setex", "psetex",
+  ]
+  /// The words after which a verb belongs to a sentence, as in "failed to write".
+  private static let auxiliaries: [StaticString] = ["to", "cannot", "not"]
 
   /// Where the values begin, if a word labels a key that names a secret; the fields may have any order.
   @inline(__always)
@@ -111,28 +119,80 @@ struct SecretPair {
   /// The value in a command of plain words whose key has several parts, as in `SET secret:db open sesame`.
   @inline(__always)
   func value(afterVerb verb: Range<Int>) -> Range<Int>? {
-    let mayBeVerb = text.has(" ", at: verb.upperBound) && text.has(oneOf: "tTeEdD", at: verb.upperBound - 1)
+    let mayBeVerb =
+      text.has(" ", at: verb.upperBound) && text.has(oneOf: "tTeEdDsSxX", at: verb.upperBound - 1)
     return mayBeVerb && verb.count <= 6 ? storedValue(after: verb) : nil
   }
 
   private func storedValue(after verb: Range<Int>) -> Range<Int>? {
-    guard Self.verbs.contains(where: { text.isWord($0, verb) }) else { return nil }
+    guard Self.verbs.contains(where: { text.isWord($0, verb) }), !followsAuxiliary(verb) else { return nil }
     let key = verb.upperBound + 1..<text.endOfWord(from: verb.upperBound + 1, with: "_-./:")
     let hasParts = text.bytes[key].contains { !$0.isAlphanumeric } && text[key.upperBound - 1].isAlphanumeric
     guard hasParts, !text.has("-", at: key.lowerBound), text.has(" ", at: key.upperBound),
       let field = SecretField(ofKey: key, in: text)
     else { return nil }
     let start = key.upperBound + 1
-    if let quoted = text.quotedValue(at: start) {
-      return field.secret(in: quoted, of: text, mayBeProse: false)
+    guard var value = text.object(at: start) ?? text.quotedValue(at: start) ?? phrase(at: start, after: verb)
+    else { return nil }
+    if Self.verbsWithSeveralValues.contains(where: { text.isWord($0, verb) }) {
+      value = value.lowerBound..<endOfArguments(from: value.upperBound, isQuoted: value.lowerBound > start)
     }
-    let first = ProseWords.word(at: start, in: text)
-    let isSentence = text.has(" ", at: first.upperBound) && ProseWords.continues(first, of: text)
-    let isField = text.has(oneOf: ":=", at: text.endOfWord(from: start, with: "_-."))
-    let isOutcome = text.isWord("failed", first) || text.has(oneOf: "-([{", at: start)
-    guard !first.isEmpty, !isSentence, !isField, !isOutcome else { return nil }
-    let value = start..<ProseWords.endOfPhrase(beginningWith: first, in: text)
     return field.secret(in: value, of: text, mayBeProse: false)
+  }
+
+  /// The value without quotation marks in a command; nil if a sentence or a record goes on instead.
+  private func phrase(at start: Int, after verb: Range<Int>) -> Range<Int>? {
+    let first = ProseWords.word(at: start, in: text)
+    let name = start..<text.endOfWord(from: start, with: "_-.")
+    let isSentence = text.has(" ", at: first.upperBound) && ProseWords.continues(first, of: text)
+    let isOutcome = text.isWord("failed", first) || text.has(oneOf: "([{", at: start)
+    guard !first.isEmpty, !isSentence, !isOutcome, !beginsSyntax(at: start) else { return nil }
+    let isField = text.has(oneOf: ":=", at: name.upperBound) && !text.has("://", at: name.upperBound)
+    if isField || text.has("-", at: start) {
+      // In `{Op:Put Key:secret/db Value:…}`, the verb is one of several fields.
+      let label = verb.upperBound + 1..<text.endOfWord(from: verb.upperBound + 1)
+      let isRecord = text.has(":", at: label.upperBound) && Self.keyLabels.contains { text.isWord($0, label) }
+      guard beginsCommand(verb), !isRecord, !text.isWord("value", name), !ProseWords.continues(name, of: text)
+      else { return nil }
+    }
+    return start..<ProseWords.endOfPhrase(beginningWith: first, in: text)
+  }
+
+  /// The end of a command's last argument, given that of an earlier one.
+  private func endOfArguments(from start: Int, isQuoted: Bool) -> Int {
+    var last = start
+    var next = (isQuoted ? text.quoteEnd(at: start) : nil) ?? start
+    while text.has(" ", at: next) {
+      let quoted = text.quotedValue(at: next + 1)
+      let argument = text.object(at: next + 1) ?? quoted ?? ProseWords.word(at: next + 1, in: text)
+      let name = next + 1..<text.endOfWord(from: next + 1)
+      let isPosition = text.has(oneOf: ":=", at: name.upperBound) && ProseWords.continues(name, of: text)
+      guard !argument.isEmpty, !isPosition else { break }
+      last = argument.upperBound
+      next = quoted.flatMap { text.quoteEnd(at: $0.upperBound) } ?? last
+    }
+    return last
+  }
+
+  /// Whether a verb begins a text, a string, a field's value, or what follows the term of an entry.
+  private func beginsCommand(_ verb: Range<Int>) -> Bool {
+    var start = verb.lowerBound
+    if text.has(" ", at: start - 1), text[start - 2].isDigit {
+      start -= 1
+      while text[start - 1].isDigit { start -= 1 }
+      return text.has(oneOf: "{[(", at: start - 1)
+    }
+    return start == 0 || text.has(oneOf: "\n\"'{[(:=", at: start - 1)
+  }
+
+  private func followsAuxiliary(_ verb: Range<Int>) -> Bool {
+    text.has(" ", at: verb.lowerBound - 1)
+      && Self.auxiliaries.contains { ends(0..<verb.lowerBound - 1, with: $0) }
+  }
+
+  /// Whether the version of a request or an option begins at an offset, and so no value.
+  private func beginsSyntax(at start: Int) -> Bool {
+    text.has("HTTP/", at: start) || text.has("--", at: start) && text[start + 2].isLetter
   }
 
   /// The item that follows a secret's name in a list, as in `["put", "db/password", …]` or a row of CSV.
@@ -143,7 +203,9 @@ struct SecretPair {
       return nil
     }
     let first = startOfPath(endingIn: name)
-    guard let field = SecretField(ofKey: first..<name.upperBound, in: text) else { return nil }
+    guard let field = SecretField(ofKey: first..<name.upperBound, in: text),
+      !(isPath && text.isInURL(name.lowerBound))
+    else { return nil }
     let closed = text.quoteEnd(at: name.upperBound)
     let nameEnd = closed ?? name.upperBound
     let start = text.end(from: nameEnd) { text.has(oneOf: ", ", at: $0) }
@@ -152,12 +214,18 @@ struct SecretPair {
     let item = quoted ?? bareItem(at: start)
     let itemEnd = text.quoteEnd(at: item.upperBound) ?? item.upperBound
     let isLabel = text.has(oneOf: ":=", at: itemEnd)
-    guard start > nameEnd, !isLabel else { return nil }
+    guard start > nameEnd, !beginsSyntax(at: item.lowerBound) else { return nil }
 
     let key = ListedKey(
       isPath: isPath,
       isString: closed != nil && text.has(oneOf: "\"'", at: first - 1),
-      followsVerb: followsVerb(first, mayBeProse: !isPath))
+      followsVerb: follows(Self.verbs, first, mayBeProse: !isPath))
+    if key.followsVerb, let object = text.object(at: start) { return object }
+    guard !isLabel, key.followsVerb || !text.has(" ", at: item.lowerBound) else { return nil }
+    let isInList = key.isString && text.has(",", at: nameEnd)
+    if isInList, follows(Self.verbsWithSeveralValues, first, mayBeProse: false) {
+      return start..<text.closingBracket(after: start)
+    }
     // A longer list that has the word is probably one of names.
     let endsTuple = isQuoted && text.has(oneOf: ")]", at: itemEnd)
     let isPasswordPair = field == .password && key.isPlainString && endsTuple && !followsString(first)
@@ -209,12 +277,13 @@ struct SecretPair {
     return text.has(oneOf: "\"'", at: end - 1)
   }
 
-  /// Whether the item before an offset, or the function that is called, stores a value.
-  private func followsVerb(_ offset: Int, mayBeProse: Bool) -> Bool {
+  /// Whether the item before an offset, or the function that is called, is one of the verbs.
+  private func follows(_ verbs: [StaticString], _ offset: Int, mayBeProse: Bool) -> Bool {
     var end = offset
     while text.has(oneOf: "\\\"', (", at: end - 1) { end -= 1 }
     // One space separates the words of a sentence.
     let isProse = mayBeProse && end == offset - 1 && text.has(" ", at: end)
-    return !isProse && Self.verbs.contains { ends(0..<end, with: $0) }
+    guard !isProse, let verb = verbs.first(where: { ends(0..<end, with: $0) }) else { return false }
+    return !followsAuxiliary(end - verb.utf8CodeUnitCount..<end)
   }
 }

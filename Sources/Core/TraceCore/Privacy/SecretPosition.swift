@@ -8,8 +8,9 @@ struct SecretPosition {
   private var mentionsDiscovery = false
   /// The end of the latest start of a webhook's URL.
   private var webhook: Int?
-  /// Whether the latest request of etcd's v2 API is about the members or the version, which are under `/0/`.
-  private var isAboutCluster = false
+  private var hasMethod = false
+  /// Whether a request of etcd's v2 API has begun that is not about the members or the version, which are under `/0/`.
+  private var isInClientRequest = false
 
   init(text: ScannedText) { self.text = text }
 
@@ -48,10 +49,11 @@ struct SecretPosition {
       if let whole = text.quotedValue(at: word.lowerBound - 1) { return start..<max(whole.upperBound, start) }
       return text.quotedValue(at: start) ?? text.bareValue(at: start)
     }
+    if text.has("Method:", at: word.lowerBound) { hasMethod = true }
     if text.has("Path:", at: word.lowerBound) {
-      isAboutCluster = text.has("/0/", at: text.quoteEnd(at: start) ?? start)
+      isInClientRequest = hasMethod && !text.has("/0/", at: text.quoteEnd(at: start) ?? start)
     }
-    guard !isAboutCluster,
+    guard isInClientRequest,
       text.has("Val:", at: word.lowerBound) || text.has("PrevValue:", at: word.lowerBound)
     else { return nil }
     return text.quotedValue(at: start) ?? text.bareValue(at: start)

@@ -89,6 +89,16 @@ struct SecretSearch {
     guard !namesMissingObject(name, valueStart: valueStart) else { return nil }
     let isQuoted = text.quoteEnd(at: valueStart) != nil
     guard let field = field(named: name, isQuoted: isQuoted, separator) else { return nil }
+    // In `SET secret:db [masked]`, the name and what follows it are a key.
+    var keyEnd: Int { text.bareValue(at: name.upperBound, lengthMaximum: 128).upperBound }
+    if field == .token, text.has(":", at: name.upperBound), text.has(" [masked]", at: keyEnd) { return nil }
+    if text.has("/", at: name.lowerBound - 1) {
+      // Get "https://host/v1/acl/token/self": context deadline exceeded
+      let endsURL = text.has("\": ", at: valueStart - 3) && text.isInURL(name.lowerBound)
+      if endsURL, !isQuoted { return nil }
+      // {"secret/db":{"user":"bob"}}
+      if field == .password, text.has("{", at: valueStart) { addPaired(text.object(at: valueStart)) }
+    }
     // {"password":{"kind":"text","value":"abc"}}
     let mayBeWrapped = field == .password || field == .token
     if mayBeWrapped, text.has("{", at: valueStart) {
@@ -150,8 +160,12 @@ struct SecretSearch {
 
   private mutating func addPaired(at starts: [Int], of field: SecretField) {
     let values = values
-    let secrets = starts.flatMap { start in
-      values.secrets(at: start, of: field, .explicit).map { values.phrase(beginningWith: $0, at: start) }
+    let text = text
+    let secrets = starts.flatMap { start -> [Range<Int>] in
+      if let object = text.object(at: start) { return [object] }
+      return values.secrets(at: start, of: field, .explicit).map {
+        values.phrase(beginningWith: $0, at: start)
+      }
     }
     paired += secrets.filter { !values.isPlaceholder($0) }
   }

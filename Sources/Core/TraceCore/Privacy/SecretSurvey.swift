@@ -98,10 +98,21 @@ private struct RecentRecords {
         hasCodes || byte == UInt8(ascii: "%") || byte == UInt8(ascii: "<") || byte == UInt8(ascii: "#")
     }
     guard !plainShapes.contains(shape) else { return [] }
-    let secrets = SecretMask.recognizedRanges(in: record)
+    let secrets = SecretMask.recognizedRanges(in: record).flatMap {
+      [$0] + Self.secrets(within: $0, of: record)
+    }
     guard secrets.isEmpty, !hasCodes, !ScannedText(record).mentions(["\\u", "\\x"]) else { return secrets }
     if plainShapes.count >= Self.countMaximum { plainShapes.removeAll() }
     plainShapes.insert(shape)
     return []
+  }
+
+  /// A password within a secret object may also occur by itself.
+  private static func secrets(within object: Range<Int>, of record: [UInt8]) -> [Range<Int>] {
+    guard record[object].last?.isOne(of: "}]") == true else { return [] }
+    let start = object.lowerBound
+    return SecretMask.recognizedRanges(in: Array(record[object])).map {
+      start + $0.lowerBound..<start + $0.upperBound
+    }
   }
 }

@@ -38,7 +38,10 @@ struct PrivateFields {
     let isReplaced = CommonWords.pseudonym(text.bytes[first]) != nil
     guard Self.valueFields.contains(field), !isReplaced else { return first }
     let phraseEnd = ProseWords.endOfPhrase(beginningWith: first, in: text)
-    return first.lowerBound..<max(phraseEnd, endOfKnownValue(first.lowerBound, known) ?? phraseEnd)
+    let knownEnd = endOfKnownValue(first.lowerBound, known) ?? phraseEnd
+    let unbalancedEnd =
+      Self.commandFields.contains(field) ? text.endOfUnbalancedValue(at: first.lowerBound) : nil
+    return first.lowerBound..<max(phraseEnd, knownEnd, unbalancedEnd ?? phraseEnd)
   }
 
   /// The bracket of `{…}`, or that after the name of a type, as in `Put[…]` and `Put { … }`.

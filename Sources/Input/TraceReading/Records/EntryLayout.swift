@@ -151,11 +151,29 @@ package struct EntryLayout {
     // Go prints a string with spaces like several fields.
     let isOneRun = places.count > 1 && places.last == places[0] + places.count - 1
     guard isOneRun, fields.allSatisfy({ $0.key == nil }), let digest = entry.payload.value else {
-      return fields.compactMap {
-        CommandPart([$0.value], CommandPart.digest(of: $0.value), in: printed.source)
+      let command = placesOfCommandWithRepeatedKey(in: printed, meanings)
+      return places.filter { !command.dropFirst().contains($0) }.compactMap { place -> CommandPart? in
+        let covered = command.first == place ? command : [place]
+        let values = covered.map { printed.fields[$0].value }
+        return CommandPart(values, CommandPart.digest(of: values[0]), in: printed.source)
       }
     }
     return CommandPart(fields.map(\.value), digest, in: printed.source).asList
+  }
+
+  /// A command without quotation marks may contain what looks like a field, as in `{Term:1 Command:put Term:9 a}`.
+  private static func placesOfCommandWithRepeatedKey(
+    in printed: PrintedEntry, _ meanings: [FieldMeaning?]
+  ) -> [Int] {
+    guard let first = meanings.firstIndex(of: .command) else { return [] }
+    let names: [String?] = printed.fields.map(\.name)
+    let start = printed.fields[first].value.bytes.startIndex
+    let last = names.indices.last { place -> Bool in
+      guard place > first, let name = names[place] else { return false }
+      return names[..<place].contains(name) && printed.fields[place].value.bytes.startIndex > start
+    }
+    guard let last else { return [] }
+    return Array(first...last)
   }
 
   /// The fields that have a key without a known meaning, and that the servers could agree on.

@@ -54,6 +54,16 @@ struct RedactedCommandTests {
     #expect(excerpt.output.hasPrefix("VIOLATES"))
   }
 
+  @Test("A command may contain a lone bracket, or what looks like a field", arguments: [":}", "[", "Term:9"])
+  func misleading(_ piece: String) throws {
+    let sandbox = try Sandbox()
+    let logs = ["[]", "[{Term:1 Command:put a \(piece) Wong}]", "[]"]
+    try sandbox.write(logs.map { Self.line("1", "leader", $0) + "\n" }.joined(), to: "run.log")
+    let view = "raft-trace view --every-step --no-open -o - run.log"
+    #expect(shown(in: try sandbox.run(view)) == ["Wong"])
+    #expect(shown(in: try sandbox.run(view + " --redact")) == [])
+  }
+
   @Test("A command is replaced in a line that is not read, and in a collector's JSON")
   func otherLines() throws {
     let sandbox = try Sandbox()

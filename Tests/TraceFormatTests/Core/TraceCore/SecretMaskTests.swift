@@ -61,6 +61,13 @@ struct SecretMaskTests {
   @Test("A key in capitals is a secret outside of Kafka's request header")
   func keyInCapitals() { #expect(SecretMask.masked("apiKey=EXAMPLE, user=a") == "apiKey=[masked], user=a") }
 
+  @Test("A password within a secret object is also a secret by itself")
+  func withinObject() {
+    let record = Array(#"put secret/db {"password":"Hunter2x9"}"#.utf8)
+    let secrets = SecretSurvey.secrets(in: record).map { String(decoding: $0, as: UTF8.self) }
+    #expect(secrets.contains("Hunter2x9"))
+  }
+
   @Test("A secret is masked before a text is shortened")
   func shortening() {
     let text =

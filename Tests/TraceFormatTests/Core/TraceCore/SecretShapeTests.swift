@@ -251,6 +251,33 @@ struct SecretShapeTests {
     {"secret/db":"«sunshine»","a":"b"}
     map[secret/db:«sunshine» a:b]
     key=db_password_old value=«sunshine»
+    put secret/db «{"user":"bob","conn":"a}b"}» index=4
+    put secret/db «["a",{"b":1}]»
+    {Op:Put Key:secret/db Value:«{"conn":"mango77"}»}
+    {Op:Put Key:secret/db Value:«map[conn:mango77]»}
+    {"op":"put","key":"secret/db","value":«{"conn":{"a":"mango77"}}»,"index":4}
+    {"secret/db":«{"conn":"mango77"}»,"a":"b"}
+    ('put', 'secret/db', «{'conn': 'mango77'}»)
+    put secret/db «mango=77x»
+    put secret/db «-mango77»
+    [{1 put secret/db «mango:77x»} {1 get a}]
+    put secret/db «postgres://h/mango77»
+    cas secret/db «mangotree mangoleaf»
+    {Term:1 Command:cas secret/db «a b» Index:4}
+    ('cas', 'secret/db', «'mangotree', 'mangoleaf'»)
+    HSET secret:db «user bob password mangotree»
+    SETEX secret:db «60 mangotree»
+    SETNX secret:db «mangotree»
+    // Passwords that look like fields or options
+    AUTH «mango=77x»
+    AUTH «mango:77x»
+    AUTH «mangoc2VjcA==»
+    AUTH «-mango77»
+    {Op:AUTH Args:[«mango77»]}
+    write secret/db value=«mango77»
+    AUTH «bob mango=77x»
+    [{Term:1 Command:AUTH «mango=77x»} {Term:1 Command:get a}]
+    grant select on a.* to app identified by «sunshine»
     // Passwords with spaces
     user=bob password=«open sesame» host=a
     password: «correct horse battery staple»
@@ -375,5 +402,19 @@ struct SecretShapeTests {
     key:"/registry/secrets/default/db" value_size:312
     builtin/logical/secrets/backend.go:123 +0x1a
     key=secret_name value=database
+    log=[{Term:1 Command:{Op:Put Key:x Val:apple}}]
+    Get "https://10.0.0.1:6443/api/v1/namespaces/kube-system/secrets/k3s-serving": dial tcp 10.0.0.1:6443
+    Post "http://consul:8500/v1/acl/token/self": context deadline exceeded
+    request "key:\"/registry/secrets/default/foo\" " with result "range_response_count:1 size:2841" took too long
+    "PUT /v1/secret/data/app HTTP/1.1" 500 123
+    failed to write secret/app context deadline exceeded
+    ["etcd","--cert-file","/etc/secrets/server.crt","--name","infra1"]
+    put secret/db index=4
+    put token_count 12
+    put token_bucket/rate mango
+    put password_policy/min mango
+    grant vote to peer identified by id 3
+    cmd=AUTH db=0
+    AUTH failed addr=10.0.0.1
     """#
 }
