@@ -189,10 +189,10 @@ extension ServerSpan {
 }
 
 extension SourceDialect {
-  /// Whether each group of printed states is one run: they show every step, and their reader has seen all servers.
+  /// Whether printed states are declared to show every step, so that their reader has given each run its own group.
   package func declaresOneRun(_ symbols: TraceSymbols) -> Bool {
     guard isFromPrints, coverage == .whole else { return false }
-    return !symbols.hasServerLogs && symbols.fileNames.count <= 1
+    return !symbols.hasServerLogs
   }
 
   /// Whether operators set up, replace and restore the source's servers, which a test of an implementation does not.

@@ -67,8 +67,11 @@ package struct LifetimeStage<Batch: EventSource> {
   ///
   /// A source that is complete or shows only durable state has one lifetime, unless it accompanies server logs.
   package func surveys(_ dialect: SourceDialect) -> Bool {
-    (symbols.hasServerLogs || dialect.durability == .onEvidence && !dialect.isComplete)
-      && symbols.run.kind != .model && !dialect.declaresOneRun(symbols)
+    // The reader of one server's file cannot see that all servers start again; an excerpt may omit those that do not.
+    let mayLackDivision = symbols.fileNames.count > 1 && !dialect.isExcerpt
+    let isDivided = dialect.declaresOneRun(symbols) && !mayLackDivision
+    let mayLoseState = dialect.durability == .onEvidence && !dialect.isComplete
+    return (symbols.hasServerLogs || mayLoseState) && symbols.run.kind != .model && !isDivided
   }
 
   package var isEmpty: Bool { waiting.isEmpty && ready.isEmpty }

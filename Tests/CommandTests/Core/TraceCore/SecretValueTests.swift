@@ -67,7 +67,12 @@ struct SecretValueTests {
     let reached = try ["jepsen", "raft-trace", "guess"].first { shows(try run(command, on: $0, .control)) }
     let outcome = try run(command, on: #require(reached), .secret)
     #expect(!shows(outcome))
-    #expect(outcome.output.contains("masked") || outcome.output.contains("{_}"))
+    if command == "minimize --to logs" {
+      // The violation depends on the secret, and an excerpt has no place for its digest.
+      #expect(outcome.status == 2 && outcome.output.isEmpty && outcome.errors.contains("masked as a secret"))
+    } else {
+      #expect(outcome.output.contains("masked") || outcome.output.contains("{_}"))
+    }
   }
 
   @Test("An error does not show the secret")

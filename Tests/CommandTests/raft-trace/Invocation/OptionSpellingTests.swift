@@ -41,8 +41,8 @@ struct OptionSpellingTests {
       ("diff --output json --output text T T", "diff T T"),
       ("diff --html out.html T T", "diff --output out.html T T"),
       ("convert --to itf T", "convert --output-format itf T"),
-      ("convert --to itf -o itf T && cat itf", "convert --output-format itf T"),
-      ("convert --output plain T && cat plain", "convert --json T"),
+      ("convert --to itf -o itf T && cat itf", "convert --output-format itf -o x T && cat x"),
+      ("convert --output plain T && cat plain", "convert --json -o x T && cat x"),
       ("minimize --output json --counterexample out.ndjson T", "minimize --json --output out.ndjson T"),
       ("minimize --format logs --output json T", "minimize --output-format logs --json T"),
       (
