@@ -11,6 +11,7 @@ import sys
 import textwrap
 
 import pytest
+
 from test_prints import CORRECT, HERE, State, check, prints, raft_trace
 
 # The language, the suite's source, and the other files of its project.
