@@ -208,6 +208,14 @@ struct SeveralTestsTests {
     #expect(outcome.status == 0 && outcome.words.contains("in 2 groups"), "\(outcome)")
   }
 
+  @Test func theJoinedFilesOfServersAreOneRun() throws {
+    let files = (0..<3).map {
+      Self.starts([$0]) + Self.state($0, 1, $0 == 1 ? "follower" : "leader", vote: $0)
+    }
+    let outcome = try check(files.joined(), "")
+    #expect(outcome.output.hasPrefix("VIOLATES ElectionSafety"), "\(outcome)")
+  }
+
   @Test func parallelTestsMayStartOneAfterAnother() throws {
     let paused = "=== RUN   TestA\n=== PAUSE TestA\n=== RUN   TestB\n=== PAUSE TestB\n=== CONT  TestA\n"
     let lateLeader = Self.state(0, 1, "leader", vote: 0, log: Self.entry(of: 0), commit: 1)

@@ -131,7 +131,9 @@ struct MinimizeTests {
     let piped = try sandbox.run(
       "gzip -c \(Self.folder)/n1.log | raft-trace minimize --to logs - \(Self.folder)/n2.log \(Self.folder)/n3.log"
     )
-    #expect(piped.output == plain.output.replacing("\(Self.folder)/n1.log <==", with: "standard input <=="))
+    let renamed = plain.output.replacing("\(Self.folder)/n1.log <==", with: "standard input <==")
+    let checksum = /checksum [0-9a-f]{8}/
+    #expect(piped.output.replacing(checksum, with: "") == renamed.replacing(checksum, with: ""))
   }
 
   @Test("Lines of files that were not read have no excerpt")

@@ -46,6 +46,9 @@ struct PrintedRun {
   private(set) var highestTerm = 0
   private(set) var highestCommit = 0
   private var hasLeader = false
+  /// Whether the records of its servers alternate, unlike those of files that were joined.
+  private(set) var isInterleaved = false
+  private var latestMember: Member?
 
   init(group: GroupID?) { self.group = group }
 
@@ -56,6 +59,10 @@ struct PrintedRun {
     if latest.isEmpty {
       marksStarts = isStart
       if state.term == 0 || state.term == 1 && isStart { blank = state }
+    }
+    if !isInterleaved {
+      isInterleaved = member != latestMember && latest[member] != nil
+      latestMember = member
     }
     latest[member] = state
     highestTerm = max(highestTerm, state.term)

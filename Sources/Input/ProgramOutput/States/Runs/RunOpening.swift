@@ -46,9 +46,9 @@ struct RunOpening {
     if isMarked { return started.count > 1 || isEveryServer || hasLeader }
     let fallenCount = started.count { (run.latest[$0]?.term).isKnownAbove(0) }
     guard run.marksStarts else { return fallenCount > 1 || isEveryServer && started.count > 2 }
-    let isOnlyNewcomer = restartedCount == 0 && started.count == 1
+    let mayBeFurtherServers = restartedCount == 0 && (started.count == 1 || !run.isInterleaved)
     let isUnitTest = restartedCount > 0 && hasStep && isFollowedByEnd
-    return isEveryServer || restartedCount > 2 || hasLeader && !isOnlyNewcomer || isUnitTest
+    return isEveryServer || restartedCount > 2 || hasLeader && !mayBeFurtherServers || isUnitTest
   }
 
   private var isDecided: Bool {
