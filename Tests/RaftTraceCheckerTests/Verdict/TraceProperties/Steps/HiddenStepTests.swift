@@ -92,7 +92,9 @@ struct HiddenStepTests {
       Self.state("a", "leader", log: "1", commit: 1), Self.state("c", "follower"),
     ]
     let copy = printsState ? [Self.state("b", "follower", log: "1")] : []
-    #expect(try StretchedRun.check(Self.election + commit + copy).verdict == .conforms)
+    let verdict = try StretchedRun.check(Self.election + commit + copy).verdict
+    // Without the state, no line shows which entry was written.
+    #expect(verdict == (printsState ? .conforms : .inconclusive))
   }
 
   @Test func `States that are only polled are no record of every step`() throws {
