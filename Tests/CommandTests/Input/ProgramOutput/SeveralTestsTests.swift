@@ -192,7 +192,11 @@ struct SeveralTestsTests {
         ? Self.state(node, 0, "follower", log: Self.entry(of: 0), event: "restart")
         : Self.state(node, 1, "follower", vote: 0, event: "restart")
     }
-    let outcome = try check("=== RUN   TestA\n" + Self.run(leader: 0) + heading + starts.joined())
+    let election = [(1, "candidate"), (2, "follower"), (1, "leader")].map { node, role in
+      Self.state(node, keepsLog ? 1 : 2, role, vote: 1, log: keepsLog ? Self.entry(of: 0) : "")
+    }
+    let outcome = try check(
+      "=== RUN   TestA\n" + Self.run(leader: 0) + heading + (starts + election).joined())
     #expect(outcome.status == 1 && outcome.words.contains("when it restarted"), "\(outcome)")
   }
 
