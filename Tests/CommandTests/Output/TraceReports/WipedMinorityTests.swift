@@ -30,7 +30,7 @@ struct WipedMinorityTests {
 
   @Test(
     arguments: TestScale.sample([
-      "replaced", "five-replaced", "replaced-then-failover", "replaced-then-idle", "former-leader-rejoins",
+      "replaced", "five-replaced", "replaced-then-failover", "former-leader-rejoins",
     ]))
   func afterItsRepairTheClusterIsHealthy(folder: String) throws {
     let report = try run(in: folder).words
@@ -51,6 +51,11 @@ struct WipedMinorityTests {
       #expect(report.contains(command.hasPrefix("view") ? "\"\(state):\"" : state), "\(folder)")
       #expect(!report.contains(/DivergentData|data may differ/), "\(folder)")
     }
+  }
+
+  @Test func anIdleClusterIsHealthyAfterItsRepair() throws {
+    let report = try run(in: "replaced-then-idle").words
+    #expect(report.contains("NO FAULT mango leads term 2."), "\(report)")
   }
 
   @Test(.long) func aRestartBetweenTheRemovalAndTheAdditionIsHistory() throws {
