@@ -11,9 +11,9 @@ struct RunOpening {
   private let run: PrintedRun
   /// Whether a tester's line precedes, so that servers may also start with a prepared state.
   private let isAnnounced: Bool
-  /// The servers that have started anew.
+  /// The servers that have started again.
   private var started: Set<PrintedRun.Member> = []
-  /// The servers that have printed, and have not started anew.
+  /// The servers that have printed, and have not started again.
   private var survivors: Set<PrintedRun.Member> = []
   private var highestCampaign = 0
   private var hasLeader = false
