@@ -71,15 +71,13 @@ let standalone = tunedLinking(
     + ["-Xlinker", "--no-export-dynamic", "-Xlinker", "--icf=safe"])
 
 /// SwiftPM rebuilds a target only when a direct dependency changes, so targets name those whose code they inline.
-let reading: [Target.Dependency] = ["TraceCore", "TraceIO", "TraceReading"]
-let inlined = reading + ["TraceEvidence"]
+let reading: [Target.Dependency] = ["TraceEvents", "TraceIO", "TraceReading"]
 
 // For the same reason, a target names the parts that RaftTraceChecker and TraceRendering re-export.
 let analyses =
-  inlined + [
-    "TraceFormat", "RaftModel", "SafetyRules", "RaftExploration", "TraceComparison", "TraceReplay",
-    "TraceHistory",
-    "TraceDiagnosis", "TraceStatistics", "TraceProperties", "TraceStory", "TraceMinimization",
+  reading + [
+    "TraceFormat", "RaftModel", "SafetyRules", "RaftExploration", "TraceComparison", "TraceHistory",
+    "TraceDiagnosis", "TraceStatistics",
   ]
 let checker = analyses + ["RaftTraceChecker"]
 let readers: [Target.Dependency] = [
@@ -87,16 +85,23 @@ let readers: [Target.Dependency] = [
 ]
 let rendering = checker + ["TraceWording", "TraceReports", "TraceScenes", "TraceDiagrams"]
 
+/// Sources/TraceFormat holds two targets: TraceEvents lies below the readers, and TraceFormat above them.
+let eventParts = ["Events", "Lifetimes", "Steps"]
+let formatParts = [
+  "Commands", "Declarations", "Exports.swift", "Following", "Native", "Perfetto", "Reading", "Runs", "ShiViz",
+  "StateExport", "Writing",
+]
+
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
 
 /// A target in `folder`, which is relative to Sources and ends with the target's name.
 func library(
   _ folder: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [],
-  settings: [SwiftSetting] = [], linking: [LinkerSetting] = []
+  settings: [SwiftSetting] = []
 ) -> Target {
   .target(
     name: String(folder.split(separator: "/").last!), dependencies: dependencies, path: "Sources/\(folder)",
-    exclude: exclude, swiftSettings: strict + optimized + settings, linkerSettings: linking)
+    exclude: exclude, swiftSettings: strict + optimized + settings)
 }
 
 func tests(
@@ -118,11 +123,7 @@ let package = Package(
   products: [
     .executable(name: "raft-trace", targets: ["raft-trace"]),
     .library(name: "TraceFormat", targets: ["TraceFormat"]),
-    .library(
-      name: "RaftTraceChecker",
-      targets: [
-        "TraceFormat", "RaftModel", "TraceProperties", "TraceStory", "TraceMinimization", "RaftTraceChecker",
-      ]),
+    .library(name: "RaftTraceChecker", targets: ["TraceFormat", "RaftModel", "RaftTraceChecker"]),
     .library(
       name: "TraceRendering",
       targets: ["TraceWording", "TraceReports", "TraceScenes", "TraceDiagrams", "TraceRendering"]),
@@ -155,17 +156,19 @@ let package = Package(
     .target(name: "TLCBridge", path: "Sources/Support/TLCBridge", exclude: ["Java"]),
     .target(name: "ViewerAssets", path: "Sources/Support/ViewerAssets", exclude: ["Page"]),
     .target(name: "WhiteboardAssets", path: "Sources/Support/WhiteboardAssets", exclude: ["Page"]),
-    library("Core/TraceCore", settings: inlinable, linking: allowsCopies),
+    .target(
+      name: "TraceEvents", path: "Sources/TraceFormat", exclude: formatParts,
+      swiftSettings: strict + optimized + inlinable, linkerSettings: allowsCopies),
     library("Support/ProtobufDecoding", [.product(name: "SwiftProtobuf", package: "swift-protobuf")]),
 
-    library("Input/TraceIO", ["TraceCore", "CAllocator", "CArchive", "CZlib", "CZstd"], settings: inlinable),
-    library("Model/RaftModel", ["TraceCore"]),
-    library("Model/SafetyRules", ["TraceCore"], settings: inlinable),
-    library("Verdict/TraceEvidence", ["TraceCore"], settings: inlinable),
-    library("Support/MappingSyntax", ["TraceCore", "TraceIO", "CYAML"]),
-    library("Input/TraceReading", ["TraceCore", "TraceIO"], settings: inlinable),
+    library(
+      "Input/TraceIO", ["TraceEvents", "CAllocator", "CArchive", "CZlib", "CZstd"], settings: inlinable),
+    library("Model/RaftModel", ["TraceEvents"]),
+    library("Model/SafetyRules", ["TraceEvents"], settings: inlinable),
+    library("Support/MappingSyntax", ["TraceEvents", "TraceIO", "CYAML"]),
+    library("Input/TraceReading", ["TraceEvents", "TraceIO"], settings: inlinable),
 
-    library("Input/LoggedErrors", ["TraceCore", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
+    library("Input/LoggedErrors", ["TraceEvents", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
 
     library("Input/ServerLogs", reading + ["MappingSyntax", "BuiltInMappings", "LoggedErrors"]),
     library("Input/ProgramOutput", reading + ["ServerLogs"]),
@@ -174,38 +177,23 @@ let package = Package(
       settings: compact),
     library(
       "Input/SystemTraces", reading + ["ProtobufDecoding", "CDigests"], exclude: ["Durable/Etcd/etcd.proto"]),
-    library("Model/RaftExploration", ["TraceCore", "RaftModel"]),
-    library("Diagnosis/TraceHistory", ["TraceCore", "TraceEvidence", "LoggedErrors"]),
-    library("Verdict/TraceReplay", ["TraceCore", "TraceEvidence", "SafetyRules"]),
-    library("Tools/TraceComparison", ["TraceCore", "TraceEvidence"], settings: compact),
+    library("Model/RaftExploration", ["TraceEvents", "RaftModel"]),
+    library("Diagnosis/TraceHistory", ["TraceEvents", "LoggedErrors"]),
+    library("Tools/TraceComparison", ["TraceEvents"], settings: compact),
 
     library(
-      "Diagnosis/TraceDiagnosis", ["TraceCore", "TraceIO", "TraceEvidence", "LoggedErrors", "TraceHistory"],
+      "Diagnosis/TraceDiagnosis", ["TraceEvents", "TraceIO", "LoggedErrors", "TraceHistory"],
       settings: compact),
 
     library(
       "Diagnosis/TraceStatistics",
-      ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory", "TraceDiagnosis"], settings: compact),
+      ["TraceEvents", "LoggedErrors", "TraceHistory", "TraceDiagnosis"], settings: compact),
     library(
       "TraceFormat",
-      inlined + ["MappingSyntax", "ServerLogs", "ProgramOutput", "SpecTraces", "SystemTraces", "CPCRE2"]),
+      reading + ["MappingSyntax", "ServerLogs", "ProgramOutput", "SpecTraces", "SystemTraces", "CPCRE2"],
+      exclude: eventParts),
 
-    library(
-      "Verdict/TraceProperties",
-      ["TraceCore", "TraceIO", "TraceEvidence", "RaftModel", "SafetyRules", "RaftExploration", "TraceReplay"]),
-    library(
-      "Story/TraceStory",
-      [
-        "TraceCore", "TraceEvidence", "TraceReplay", "TraceProperties", "TraceHistory", "TraceDiagnosis",
-        "TraceStatistics",
-      ], settings: compact),
-    library(
-      "Tools/TraceMinimization",
-      inlined + [
-        "TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties", "TraceHistory",
-        "TraceStatistics", "TraceStory", "TLCBridge",
-      ]),
-    library("RaftTraceChecker", analyses, settings: unoptimized),
+    library("RaftTraceChecker", analyses + ["LoggedErrors", "TLCBridge"]),
 
     library("Output/TraceWording", checker, settings: unoptimized),
     library("Output/TraceReports", checker + ["TraceWording"], settings: unoptimized),
@@ -233,9 +221,9 @@ let package = Package(
       name: "RaftTraceTestSupport",
       dependencies: checker + readers + ["TraceReports", "CArchive"],
       path: "Tests/RaftTraceTestSupport", swiftSettings: strict),
-    tests("TraceFormatTests", inlined + readers + ["TraceFormat", "RaftTraceTestSupport"]),
+    tests("TraceFormatTests", reading + readers + ["TraceFormat", "RaftTraceTestSupport"]),
     tests(
-      "RaftModelTests", ["TraceCore", "TraceFormat", "RaftModel", "SafetyRules", "RaftTraceTestSupport"],
+      "RaftModelTests", ["TraceEvents", "TraceFormat", "RaftModel", "SafetyRules", "RaftTraceTestSupport"],
       exclude: ["Scenarios"]),
     tests(
       "RaftTraceCheckerTests", checker + ["TraceReports", "RaftTraceTestSupport"],

@@ -1,5 +1,5 @@
 package import RaftModel
-package import TraceFormat
+import TraceFormat
 
 /// The trace of a model's counterexample, and whether `check` rejects it.
 ///
@@ -52,7 +52,7 @@ package struct CounterexampleTrace {
   /// The shortest continuation that the replay rejects, ignoring the model's bounds; nil if none is found.
   private static func continuation(
     of trace: BehaviorTrace, from state: ClusterState, _ model: RaftModel, _ symbols: TraceSymbols
-  ) -> [Step]? {
+  ) -> [ModelStep]? {
     var model = model
     model.bounds = Bounds()
     model.bounds.termMaximum = 1_000
@@ -81,14 +81,14 @@ private struct ReplayedPrefix {
   }
 
   /// The first continuation of a length whose trace the replay rejects.
-  func rejectedContinuation(length: Int, _ model: RaftModel, budget: inout Int) -> [Step]? {
+  func rejectedContinuation(length: Int, _ model: RaftModel, budget: inout Int) -> [ModelStep]? {
     guard length > 0 else {
       budget -= 1
       var checker = checker
       return checker.finish().verdict == .violates ? [] : nil
     }
-    var steps: [Step] = []
-    model.forEachSuccessor(of: state) { steps.append(Step(before: state, action: $0, after: $1)) }
+    var steps: [ModelStep] = []
+    model.forEachSuccessor(of: state) { steps.append(ModelStep(before: state, action: $0, after: $1)) }
     for step in steps where budget > 0 {
       var next = self
       next.trace.record(step)

@@ -5,6 +5,6 @@
 @_exported public import ServerLogs
 @_exported public import SpecTraces
 @_exported public import SystemTraces
-@_exported public import TraceCore
+@_exported public import TraceEvents
 @_exported public import TraceIO
 @_exported public import TraceReading

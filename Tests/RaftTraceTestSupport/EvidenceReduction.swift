@@ -1,7 +1,6 @@
-package import RaftTraceChecker
 package import TraceFormat
 
-@testable import TraceMinimization
+@testable import RaftTraceChecker
 
 /// Runs only the search over lines of a `Minimizer`.
 package struct EvidenceReduction {

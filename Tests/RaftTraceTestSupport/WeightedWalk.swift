@@ -14,7 +14,7 @@ package struct WeightedWalk {
   }
 
   /// Takes one step; nil where nothing can happen any more.
-  package mutating func next() -> Step? {
+  package mutating func next() -> ModelStep? {
     var candidates: [(action: Action, weight: Int)] = []
     model.forEachCandidate(in: state) { candidates.append(($0, Self.weight(of: $0))) }
     var total = candidates.reduce(0) { $0 + $1.weight }
@@ -28,7 +28,7 @@ package struct WeightedWalk {
       let action = candidates[k].action
       let before = state
       if (try? model.take(action, in: &state)) != nil {
-        return Step(before: before, action: action, after: state)
+        return ModelStep(before: before, action: action, after: state)
       }
       total -= candidates[k].weight
       candidates[k].weight = 0

@@ -1,10 +1,10 @@
 // TraceDiagnosis takes a group's `HistoryAnalysis` and the errors in its logs, and explains what went wrong.
-// Each `Rule` adds to a `Ledger`, in which every `Claim` is observed, inferred or guessed. The target hands
+// Each `DiagnosisRule` adds to a `Ledger`, in which every `Claim` is observed, inferred or guessed. The target hands
 // on that ledger, the `Timelines` of the servers, and a `Situation` with each `Incident`. Start with
 // `GroupDiagnosis`, which runs these steps in order.
 
 package import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// The diagnosis of one group: its ledger, and the history and the situation that are read from it.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Missing evidence that would have made an answer more certain.
 package enum Lack: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Numbers the lines of a file in chronological order, which reverses a file that is written newest first.
 ///

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// The roles and terms of each server over time, as the timeline diagram shows them.
 package struct StatisticsTimeline: Sendable {

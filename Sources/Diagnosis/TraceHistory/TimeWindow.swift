@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The period of an incident, which narrows the leaders, restarts and warnings that are reported.
 ///

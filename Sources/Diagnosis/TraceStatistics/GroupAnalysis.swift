@@ -1,7 +1,6 @@
 import LoggedErrors
-import TraceCore
 import TraceDiagnosis
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Builds the history of one group, the answers to all questions, the incidents and the warnings.

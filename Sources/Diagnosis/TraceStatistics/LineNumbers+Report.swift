@@ -1,6 +1,5 @@
-import TraceCore
 import TraceDiagnosis
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 extension LineNumbers {

@@ -4,9 +4,8 @@
 // decides which faults are open, and with them the cluster's state at every moment.
 
 package import LoggedErrors
-package import TraceCore
 import TraceDiagnosis
-import TraceEvidence
+package import TraceEvents
 package import TraceHistory
 
 /// Consumes the events of a trace one by one and produces the statistics report.

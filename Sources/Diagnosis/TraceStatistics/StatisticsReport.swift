@@ -1,6 +1,5 @@
-public import TraceCore
 package import TraceDiagnosis
-package import TraceEvidence
+public import TraceEvents
 package import TraceHistory
 
 /// The history, the warnings and the answers of `raft-trace stats`, for each group of a trace.

@@ -1,5 +1,5 @@
 import MappingSyntax
-import TraceCore
+import TraceEvents
 
 /// One row of the table of causes: the words by which an error is recognized, what it means, and what to do about it.
 ///

@@ -5,7 +5,7 @@
 
 import BuiltInMappings
 package import MappingSyntax
-import TraceCore
+import TraceEvents
 
 /// The causes that errors are classified by, the most specific first.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A histogram of durations, with eight buckets for each power of two nanoseconds.
 package struct Durations: Sendable {

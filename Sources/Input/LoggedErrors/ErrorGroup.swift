@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The lines of one log that have the same wording and name the same peers.
 package struct ErrorGroup: Sendable {

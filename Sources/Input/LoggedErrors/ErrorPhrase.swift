@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Whole words to look for in an error, in any case; `*` stands for any text.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Counts one server's warnings, errors and slow operations over time, in a bounded number of periods.
 ///

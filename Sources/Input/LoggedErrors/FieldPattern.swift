@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A phrase in any case that reads values from an error; `*` stands for any text, and `{name}` for a name, number or address.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The version with which a process announces itself.
 package struct LoggedVersion: Sendable {

@@ -1,6 +1,6 @@
 import BuiltInMappings
 import MappingSyntax
-import TraceCore
+import TraceEvents
 
 extension MappingNode {
   /// Reads a file that is compiled into the program.

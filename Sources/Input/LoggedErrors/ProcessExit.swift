@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The end of a server's process, as systemd or the kernel logged it.
 ///

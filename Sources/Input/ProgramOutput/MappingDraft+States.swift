@@ -1,5 +1,5 @@
 package import ServerLogs
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 package import TraceReading
 

@@ -1,5 +1,5 @@
 package import LoggedErrors
-public import TraceCore
+public import TraceEvents
 package import TraceIO
 package import TraceReading
 

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 
 /// Shows how a mapping reads each line of a log, for `formats --test`.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 package import TraceIO
 
 /// Quick tests for the words that logs of Raft have in common.

@@ -5,7 +5,7 @@
 // that reading as a mapping.
 
 package import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 package import TraceReading
 

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Text that the runtime, a test runner or a logger of one language writes.

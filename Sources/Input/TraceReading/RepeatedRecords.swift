@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The records of each server that only repeat its state.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds what a test runner other than Go's prints between two tests, often without a newline after it.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A failure that the input reports itself, such as TLC's "Invariant X is violated".
 package struct StatedVerdict: Hashable, Sendable {

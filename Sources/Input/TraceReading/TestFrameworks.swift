@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Recognizes how test frameworks other than Go's report a failure.

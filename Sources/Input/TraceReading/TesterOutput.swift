@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Follows the output of `go test` and of the tester of MIT's Raft lab (6.5840, formerly 6.824).

@@ -2,7 +2,7 @@
 // one file into batches of `TraceEvent`, declares its `SourceDialect`, and counts what it could not use in a
 // `ReadingTally`. Start with that protocol. `TesterOutput` follows a test runner's lines in a log.
 
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 
 /// Reads the events of one file, one batch at a time.

@@ -1,5 +1,5 @@
 package import RaftModel
-package import TraceCore
+package import TraceEvents
 
 /// Converts a run of a model to a trace, with one event for each thing that a server does.
 ///
@@ -58,7 +58,7 @@ package struct BehaviorTrace {
     begin(behavior.initialState)
     for i in behavior.steps.indices {
       record(
-        Step(
+        ModelStep(
           before: behavior.state(before: i), action: behavior.steps[i].action, after: behavior.steps[i].after)
       )
     }
@@ -77,7 +77,7 @@ package struct BehaviorTrace {
   /// Records the events of one step.
   ///
   /// - Parameter packets: the messages that the step sends; nil to derive them from the model's rules.
-  package mutating func record(_ step: Step, sent packets: [Packet]? = nil, clock: SimulatedClock? = nil) {
+  package mutating func record(_ step: ModelStep, sent packets: [Packet]? = nil, clock: SimulatedClock? = nil) {
     let i = step.action.server ?? step.loser
     guard let i else { return }
     var story = StepStory(of: i, as: step.before[i], memories[Int(i.rawValue)], words)
@@ -120,7 +120,7 @@ package struct BehaviorTrace {
   }
 
   /// The messages that a step sends, including those that the network already has or has no capacity for.
-  private func sent(in step: Step) -> [Packet] {
+  private func sent(in step: ModelStep) -> [Packet] {
     var state = step.before
     state.network = Network()
     if let received = step.action.received { state.network.send(received) }
@@ -129,7 +129,7 @@ package struct BehaviorTrace {
   }
 }
 
-extension Step {
+extension ModelStep {
   /// The sender of a message that is lost.
   fileprivate var loser: ServerID? {
     if case .lose(let packet) = action { packet.source } else { nil }

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 extension ModelWords {
   /// A message with all its fields.

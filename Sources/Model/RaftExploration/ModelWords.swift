@@ -1,5 +1,5 @@
 package import RaftModel
-package import TraceCore
+package import TraceEvents
 
 /// Translates a model's servers, entries, states and messages into the types of a trace.
 struct ModelWords {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The clocks of simulated servers, each with a fixed skew; they are for display only.
 ///

@@ -1,5 +1,5 @@
 package import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A random walk through a model, with the faults of a real network and of real machines.
 ///
@@ -47,7 +47,7 @@ package struct Simulator {
   }
 
   /// Takes the next step; nil at the end, or where nothing more can happen.
-  package mutating func next() -> Step? {
+  package mutating func next() -> ModelStep? {
     guard stepCount < options.stepMaximum, breaks.isEmpty || !options.stopsAtViolation else { return nil }
     for _ in 0..<Self.patience {
       moveSides()
@@ -60,7 +60,7 @@ package struct Simulator {
   /// The maximum number of attempts to draw an enabled step before `next` falls back on an election timeout.
   private static let patience = 1000
 
-  private mutating func finish(_ step: Step) -> Step {
+  private mutating func finish(_ step: ModelStep) -> ModelStep {
     stepCount += 1
     state = step.after
     judge(step)
@@ -70,7 +70,7 @@ package struct Simulator {
     return step
   }
 
-  private mutating func judge(_ step: Step) {
+  private mutating func judge(_ step: ModelStep) {
     var broken: [Int] = []
     model.judge(unbroken, before: step.before, step.action, after: step.after) { place, judgement in
       guard case .violated(let reason) = judgement else { return }
@@ -91,7 +91,7 @@ package struct Simulator {
   }
 
   /// Tries a step other than replication: a restart, a timeout, housekeeping, or a request to the leader.
-  private mutating func attemptRare() -> Step? {
+  private mutating func attemptRare() -> ModelStep? {
     let rules = model.rules.options
     if random.chance(options.restart) { return attempt(anyServer().map { .restart($0) }) }
     if let step = attemptTimeout() { return step }
@@ -115,7 +115,7 @@ package struct Simulator {
   private static let delay = 3.0
 
   /// Tries to deliver a message, or to make a leader send one.
-  private mutating func attemptCommon() -> Step? {
+  private mutating func attemptCommon() -> ModelStep? {
     let waiting = Double(inFlight.count)
     if random.chance(waiting / (waiting + Self.delay)) { return attemptDelivery() }
     guard let leader = anyLeader(),
@@ -125,7 +125,7 @@ package struct Simulator {
       ?? attempt(.sendInstallSnapshot(from: leader, to: member))
   }
 
-  private mutating func attemptDelivery() -> Step? {
+  private mutating func attemptDelivery() -> ModelStep? {
     let packet = inFlight[random.chance(options.reordering) ? random.below(inFlight.count) : 0]
     if isParted(packet.source, packet.destination) || random.chance(options.loss) {
       return attempt(.lose(packet))
@@ -135,12 +135,12 @@ package struct Simulator {
     return attempt(.lose(packet))
   }
 
-  private mutating func attemptTimeout() -> Step? {
+  private mutating func attemptTimeout() -> ModelStep? {
     guard let i = anyServer(), random.chance(options.timeout * (hearsLeader(i) ? 1 : 10)) else { return nil }
     return attempt(.electionTimeout(i))
   }
 
-  private mutating func attemptAppend() -> Step? {
+  private mutating func attemptAppend() -> ModelStep? {
     guard let leader = anyLeader() else { return nil }
     // Room is left for the empty entry of the next leader and for configurations.
     guard state[leader].log.count < ServerLog.capacity - 3, !isFullAnywhere(state[leader].membership) else {
@@ -156,7 +156,7 @@ package struct Simulator {
       && membership.members.contains { state[$0].log.count >= ServerLog.capacity - 2 }
   }
 
-  private mutating func attemptSnapshot() -> Step? {
+  private mutating func attemptSnapshot() -> ModelStep? {
     guard let i = anyServer() else { return nil }
     let urgency: Double =
       switch state[i].log.count {
@@ -167,14 +167,14 @@ package struct Simulator {
     return random.chance(options.snapshot * urgency) ? attempt(.takeSnapshot(i)) : nil
   }
 
-  private mutating func attemptTransfer() -> Step? {
+  private mutating func attemptTransfer() -> ModelStep? {
     guard let leader = anyLeader() else { return nil }
     if state[leader].transferTarget != nil { return attempt(.abortTransfer(leader)) }
     let target = random.element(of: Array(state[leader].membership.voters.removing(leader)))
     return attempt(target.map { .transferLeadership(from: leader, to: $0) })
   }
 
-  private mutating func attemptMembershipChange() -> Step? {
+  private mutating func attemptMembershipChange() -> ModelStep? {
     guard let leader = anyLeader() else { return nil }
     if state[leader].membership.isJoint { return attempt(.leaveJointMembership(leader)) }
     var changes: [Action] = []
@@ -184,11 +184,11 @@ package struct Simulator {
     return attempt(random.element(of: changes))
   }
 
-  private func attempt(_ action: Action?) -> Step? {
+  private func attempt(_ action: Action?) -> ModelStep? {
     guard let action else { return nil }
     var after = state
     do { try model.take(action, in: &after) } catch { return nil }
-    return Step(before: state, action: action, after: after)
+    return ModelStep(before: state, action: action, after: after)
   }
 
   private mutating func anyServer() -> ServerID? { ServerID(UInt32(random.below(state.serverCount))) }

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// Terms, votes and roles.
 extension StepStory {

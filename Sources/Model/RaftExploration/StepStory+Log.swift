@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// The events for log changes, commits, applied entries and snapshots.
 extension StepStory {

@@ -1,10 +1,10 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// The volatile state of leaders and candidates, which the last event of a step shows.
 extension StepStory {
   /// The state after a step; nil if it adds nothing to what earlier events have shown.
-  func volatileState(in step: Step) -> VolatileState? {
+  func volatileState(in step: ModelStep) -> VolatileState? {
     let before = step.before[server]
     let after = step.after[server]
     let isNewRole = before.role != after.role || before.currentTerm != after.currentTerm

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// Builds the trace events for what one server does in one step; each `emit` method records events.
 ///
@@ -35,7 +35,7 @@ struct StepStory {
   /// Records a step in this order: cause, term, vote, role, log, commit index, and sent messages.
   ///
   /// Messages come last because a server persists its state before it responds (Figure 2).
-  mutating func emit(_ step: Step, sent: [Packet]) {
+  mutating func emit(_ step: ModelStep, sent: [Packet]) {
     let after = step.after[server]
     emitCause(step)
     emitNewTerm(step.action.received, after, sent)
@@ -66,7 +66,7 @@ struct StepStory {
     emitted[emitted.count - 1].observation.moment = .after
   }
 
-  private mutating func emitCause(_ step: Step) {
+  private mutating func emitCause(_ step: ModelStep) {
     switch step.action {
     case .receive(let packet, let again):
       if again { emit(.messageDuplicated(words.message(packet))) }
@@ -88,7 +88,7 @@ struct StepStory {
     }
   }
 
-  private mutating func emitRestart(_ step: Step) {
+  private mutating func emitRestart(_ step: ModelStep) {
     emit(.crash)
     let after = step.after[server]
     memory.leader = nil
@@ -113,7 +113,7 @@ struct StepStory {
     if words.observation(view, leader: memory.leader) != shown { emit(.observed) }
   }
 
-  private mutating func emitSent(_ sent: [Packet], _ step: Step) {
+  private mutating func emitSent(_ sent: [Packet], _ step: ModelStep) {
     for packet in sent {
       emit(.messageSent(words.message(packet)))
       // The network drops a message if it is full or already has an equal one.
@@ -123,7 +123,7 @@ struct StepStory {
     }
   }
 
-  private mutating func emitReadServed(_ step: Step) {
+  private mutating func emitReadServed(_ step: ModelStep) {
     if case .restart = step.action { return }
     let earlier = step.before[server].read
     var isRequest = false

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A category of information that a real log may omit: one kind of events and the related fields.
 package enum TraceAspect: String, CaseIterable, Sendable {

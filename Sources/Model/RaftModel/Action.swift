@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// What can happen next in a modelled cluster.
 ///

@@ -1,5 +1,5 @@
 /// One step of a model: a state, an action, and the state after it.
-package struct Step: Sendable {
+package struct ModelStep: Sendable {
   package var before: ClusterState
   package var action: Action
   package var after: ClusterState

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The limits of an exploration.
 ///

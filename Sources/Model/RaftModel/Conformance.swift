@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Checks whether a step of a variant, such as a mutant, is also a step of correct Raft.
 ///

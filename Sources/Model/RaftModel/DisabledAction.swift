@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Why an action cannot happen in a state: the first requirement that is not met, and what was found instead.
 public struct DisabledAction: Error, Sendable {

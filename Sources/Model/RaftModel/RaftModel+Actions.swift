@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension RaftModel {
   /// Calls `body` for every action that can be taken in a state and stays within the bounds, with the state after it.

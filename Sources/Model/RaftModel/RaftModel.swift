@@ -3,7 +3,7 @@
 // `RaftModel`, then read `RaftRules` and its defaults in the folder Actions. `InvariantCatalogue` lists the
 // invariants, and `MutationCatalogue` the mutants. `TutorialModel` is a separate model of FizzBee's tutorial.
 
-import TraceCore
+import TraceEvents
 
 /// A cluster that follows a set of rules within bounds.
 ///

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// The rules of Raft as executable code, with their default implementations in the folder `Actions`.
 ///

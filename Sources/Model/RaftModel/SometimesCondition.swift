@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A condition that some reachable state should meet; if none does, the properties may hold vacuously.
 package enum SometimesCondition: String, CaseIterable, Sendable {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The voters of any configuration that a server may be using, by the numbers of a trace, so that a count allocates nothing.
 package struct InternedVoters: QuorumSystem {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// What is known of a log: the terms of some entries, and perhaps its end.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Which sets of servers can make a decision.
 package protocol QuorumSystem {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The leader of a term, with its branch of the tree of entries.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The servers among whom a quorum is counted.
 package enum Voters: QuorumSystem, Sendable {

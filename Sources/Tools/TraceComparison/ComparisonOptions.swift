@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Selects what is compared.
 package struct ComparisonOptions: Sendable {

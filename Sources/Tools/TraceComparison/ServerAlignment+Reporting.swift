@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Builds the report of the differences.
 extension ServerAlignment {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Aligns the events of one server on both sides.
 struct ServerAlignment {

@@ -2,7 +2,7 @@
 // and hands on a `ComparisonReport`. Start with `TraceComparison`; `ServerPairing` matches the servers of the
 // two sides, and `ServerAlignment` aligns the events of each pair.
 
-import TraceCore
+import TraceEvents
 
 /// Compares two traces server by server, in terms of Raft's state and events.
 ///

@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// Works out what `--every-step` and `--voters` say about an input, before any rule sees its events.
 ///
 /// The replay needs the voters and the order at its first line, so the first events wait here.

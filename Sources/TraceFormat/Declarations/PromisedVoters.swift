@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// Puts the voters that `--every-step` declares into a written trace, so that its check needs no option.
 struct PromisedVoters {
   /// The groups whose events have their own, as those of a run that `minimize` has made.

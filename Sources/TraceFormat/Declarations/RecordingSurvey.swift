@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// Finds out what a promise that every step has its line can say about the order of lines and about messages.
 struct RecordingSurvey {
   private static let basicTypes: Set<MessageType> = [

@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// Applies `--every-step` and `--voters` to the events of any format.
 extension TraceInput {
   /// Appends the next events, once the first lines have shown what the declarations mean.

@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// Turns `--voters`, or the servers that are shown, into the configuration of each group whose lines show none.
 struct VoterSurvey {
   private struct Members {

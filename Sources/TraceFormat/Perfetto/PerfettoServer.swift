@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// One server in one group, drawn as a process with one thread for its role and one for its messages.
 struct PerfettoServer {
   /// The raw value is the thread's ID, and the name of the case is its label.

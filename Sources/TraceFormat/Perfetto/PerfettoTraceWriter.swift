@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// Writes Chrome's trace events, which Perfetto and chrome://tracing draw.
 ///
 /// Each server is a process, with its roles on one thread and its messages on another. An arrow joins each send to its receipt.

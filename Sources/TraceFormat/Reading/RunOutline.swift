@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// What the first lines of some files show about the run that wrote them: its servers and their terms.
 struct RunOutline {
   /// Why two sets of files may be from different runs.

@@ -1,3 +1,1 @@
-import TraceEvidence
-
 extension TraceInput.Batch: EventSource {}

@@ -3,8 +3,6 @@
 // also has the native format (`NativeTraceReader`), each `TraceWriter` of `convert`, and `FollowedInput` for
 // growing logs. It re-exports TraceCore and the readers.
 
-import TraceEvidence
-
 /// Several files read as one trace, in an order that keeps memory small.
 ///
 /// A file's events come in the order of its lines. The next file to be read is the one with the lowest term, then index, so that

@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// The values of a server's variables in raft.tla, taken from its `ShownState`; a bound counts as unknown.
 struct ExportedServer {
   private var state = ShownState()

@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// Surveys a whole trace before its states are written, because every state needs all variables of all servers.
 ///
 /// A variable is written if it is known for every server in every state. A state cannot hold a bound, and must not combine an old

@@ -1,5 +1,3 @@
-import TraceEvidence
-
 /// The variables of raft.tla that a state sequence is written in.
 enum StateVariable: String, CaseIterable {
   case currentTerm

@@ -29,7 +29,7 @@ struct CodeTests {
     #expect(PropertyKind.all.count { $0 == kind } == 1)
     let text = try PackageFile.text(description.sourceFile)
     let repeated = try PackageFile.text(
-      "Sources/Verdict/TraceProperties/Facts/Properties/RepeatedRules.swift")
+      "Sources/RaftTraceChecker/Rules/Damage/Properties/RepeatedRules.swift")
     let rule = ReplayRule.all.first {
       repeated.contains("\"\(kind.name)\", repeating: [.\($0.name)]")
         || repeated.contains("\"\(kind.name)\", repeating: [.\($0.name),")
@@ -53,7 +53,7 @@ struct CodeTests {
     "Each property is violated in a test and held or not observable in another",
     arguments: PropertyKind.all)
   func propertyTests(_ kind: PropertyKind) throws {
-    let tests = try Self.files(in: "Tests/RaftTraceCheckerTests/Verdict/TraceProperties/Facts/Properties")
+    let tests = try Self.files(in: "Tests/RaftTraceCheckerTests/RaftTraceChecker/Rules/Damage/Properties")
       .map(\.text).joined()
     let member = ".\(kind.name.prefix(1).lowercased())\(kind.name.dropFirst())"
     #expect(tests.contains("[\(member)") || tests.contains(", \(member)"), "violated")
@@ -87,7 +87,7 @@ struct CodeTests {
   func model() throws {
     let model = try Self.files(in: "Sources/Model/RaftModel").flatMap { Self.imports(of: $0.text) }
     #expect(Set(model) == ["TraceCore"])
-    #expect(try Self.files(in: "Sources/Core/TraceCore").flatMap { Self.imports(of: $0.text) } == [])
+    #expect(try Self.files(in: "Sources/TraceFormat/Events").flatMap { Self.imports(of: $0.text) } == [])
   }
 
   @Test("At most 100 types are public, and nothing is deprecated")

@@ -60,13 +60,13 @@ struct BlameTests {
     }
   }
 
-  private static func steps(of model: RaftModel, _ seed: UInt64) -> [Step] {
+  private static func steps(of model: RaftModel, _ seed: UInt64) -> [ModelStep] {
     var options = SimulationOptions()
     options.seed = seed
     options.stepMaximum = 300
     options.stopsAtViolation = false
     var simulator = Simulator(model, options)
-    var steps: [Step] = []
+    var steps: [ModelStep] = []
     while let step = simulator.next() { steps.append(step) }
     return steps
   }

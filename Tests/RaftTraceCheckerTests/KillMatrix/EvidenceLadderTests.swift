@@ -16,7 +16,7 @@ struct EvidenceLadderTests {
     let symbols = TraceSymbols()
     let events: [TraceEvent]
 
-    init(_ steps: [Step], of model: RaftModel) {
+    init(_ steps: [ModelStep], of model: RaftModel) {
       var trace = BehaviorTrace(of: model, symbols: symbols)
       trace.begin(model.initialState)
       for step in steps { trace.record(step) }

@@ -49,7 +49,7 @@ struct ModelOracleTests {
     }
   }
 
-  private func expectFound(_ steps: [Step], _ judge: LayeredModel, _ run: String) {
+  private func expectFound(_ steps: [ModelStep], _ judge: LayeredModel, _ run: String) {
     let broken = Set(steps.suffix(1).flatMap { judge.firing(0, in: $0) })
     let recording = ChangeRecording(steps, of: judge.model)
     let written = recording.check()
@@ -66,7 +66,7 @@ struct ModelOracleTests {
     #expect(isFound, "\(run) breaks \(broken), found \(reports.map(\.alarms)):\n\(recording.text)")
   }
 
-  private static func commitsBeyondLog(_ step: Step) -> Bool {
+  private static func commitsBeyondLog(_ step: ModelStep) -> Bool {
     step.action.server.map { step.after[$0].commitIndex > step.after[$0].log.lastIndex } ?? false
   }
 

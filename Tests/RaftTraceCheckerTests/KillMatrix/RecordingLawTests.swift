@@ -43,7 +43,7 @@ struct RecordingLawTests {
     }
   }
 
-  private static func rewritings(of steps: [Step], _ model: RaftModel) -> [String: ChangeRecording] {
+  private static func rewritings(of steps: [ModelStep], _ model: RaftModel) -> [String: ChangeRecording] {
     let plain = ChangeRecording(steps, of: model)
     var forms = [
       "servers in turn": plain.rewritten { $0.sorted { $0.server < $1.server } },

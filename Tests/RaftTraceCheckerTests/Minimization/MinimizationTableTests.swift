@@ -22,7 +22,7 @@ struct MinimizationTableTests {
     try expectGolden(depths.table, "Tests/Goldens/ShortestTraces.txt")
   }
 
-  private static func depths(_ steps: [Step], _ model: RaftModel) -> [(ViolationTarget, Int)] {
+  private static func depths(_ steps: [ModelStep], _ model: RaftModel) -> [(ViolationTarget, Int)] {
     let symbols = TraceSymbols()
     var found: [(ViolationTarget, Int)] = []
     guard let first = steps.first else { return [] }

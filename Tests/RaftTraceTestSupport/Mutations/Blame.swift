@@ -30,7 +30,7 @@ package struct Blame: Sendable {
   }
 
   /// Records the trace of a run, and replays it.
-  package init(_ steps: [Step], of model: RaftModel, as form: Form = .native()) {
+  package init(_ steps: [ModelStep], of model: RaftModel, as form: Form = .native()) {
     let conformance = Conformance(options: model.rules.options)
     let firstWrong = steps.indices.lazy.compactMap { k in
       conformance.deviation(before: steps[k].before, steps[k].action, after: steps[k].after).map {

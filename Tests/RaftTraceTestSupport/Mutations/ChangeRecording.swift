@@ -11,7 +11,7 @@ package struct ChangeRecording {
   ///   - messages: the types of messages that have lines too.
   ///   - showsState: whether each line has the whole state.
   package init(
-    _ steps: [Step], of model: RaftModel, messages: Set<MessageType> = [], showsState: Bool = false
+    _ steps: [ModelStep], of model: RaftModel, messages: Set<MessageType> = [], showsState: Bool = false
   ) {
     var trace = BehaviorTrace(of: model, symbols: symbols)
     trace.begin(model.initialState)

@@ -32,7 +32,7 @@ package struct DelayedOutput {
     options.seed = seed
     options.stepMaximum = 600
     var simulator = Simulator(model, options)
-    var steps: [Step] = []
+    var steps: [ModelStep] = []
     while let step = simulator.next() { steps.append(step) }
     recording = StateRecording(steps, of: model, marksRestarts: !seed.isMultiple(of: 2))
   }

@@ -15,7 +15,7 @@ package struct EtcdLogs {
   private var previous: [ServerID: Observation] = [:]
   private var stepNumber = 0
 
-  package init(_ steps: [Step], of model: RaftModel) {
+  package init(_ steps: [ModelStep], of model: RaftModel) {
     logs = Array(repeating: [], count: model.initialState.serverCount)
     var trace = BehaviorTrace(of: model, symbols: symbols)
     trace.begin(model.initialState)
@@ -116,7 +116,7 @@ package struct EtcdLogs {
   }
 }
 
-extension Step {
+extension ModelStep {
   /// Whether a candidate counts a vote in this step.
   fileprivate var countsVote: Bool {
     guard let packet = action.received, packet.kind == .requestVoteResponse, packet.voteGranted else {

@@ -4,7 +4,7 @@ extension KillMatrix {
   /// The cell of the column "etcd logs": what `check --complete` finds soonest in the logs of these runs.
   ///
   /// A star marks a mutant whose logs show no violation without `--complete`.
-  static func cellOfEtcdLogs(_ runs: [[Step]], of model: RaftModel) -> String {
+  static func cellOfEtcdLogs(_ runs: [[ModelStep]], of model: RaftModel) -> String {
     var soonest: (name: String, distance: Int)?
     var needsWholeLogs = true
     for steps in runs {

@@ -23,8 +23,8 @@ extension KillMatrix {
   /// A fault inside a server shows only in its later messages, so a star marks a mutant that needs a continuation.
   ///
   /// - Returns: the cell and the run that shows the violation; nil if no run does.
-  static func cellOfMessages(_ runs: [[Step]], of model: RaftModel) -> (text: String, run: [Step])? {
-    func violation(_ steps: [Step]) -> (text: String, run: [Step])? {
+  static func cellOfMessages(_ runs: [[ModelStep]], of model: RaftModel) -> (text: String, run: [ModelStep])? {
+    func violation(_ steps: [ModelStep]) -> (text: String, run: [ModelStep])? {
       finding(in: MessageRecording(steps, of: model, followsGuide: true).check()).map { ($0.name, steps) }
     }
     return runs.lazy.compactMap(violation).first
@@ -32,8 +32,8 @@ extension KillMatrix {
   }
 
   /// The result for the longest run in which `check` finds a violation, or else for the first such continuation.
-  static func recorded(_ runs: [[Step]], of model: RaftModel) -> Recorded? {
-    func recorded(_ steps: [Step]) -> Recorded? {
+  static func recorded(_ runs: [[ModelStep]], of model: RaftModel) -> Recorded? {
+    func recorded(_ steps: [ModelStep]) -> Recorded? {
       let recording = MessageRecording(steps, of: model, showsState: true, followsGuide: true)
       let report = recording.check()
       guard let found = finding(in: report), let target = ViolationTarget.all(of: report).first else {
@@ -54,8 +54,8 @@ extension KillMatrix {
   }
 
   /// The cell for a mutant that cannot break safety: the deviation that `check` finds in its messages and state.
-  static func cellOfDeviation(_ runs: [[Step]], of model: RaftModel) -> String? {
-    func deviation(_ steps: [Step]) -> String? {
+  static func cellOfDeviation(_ runs: [[ModelStep]], of model: RaftModel) -> String? {
+    func deviation(_ steps: [ModelStep]) -> String? {
       let report = MessageRecording(steps, of: model, showsState: true, followsGuide: true).check()
       return report.deviations.first.map { "\($0.rule.name) (deviation)" }
     }
@@ -71,8 +71,8 @@ extension KillMatrix {
   }
 
   /// The two longest runs in turn, each followed by random steps.
-  private static func continuations(of runs: [[Step]], _ model: RaftModel) -> LazyMapSequence<
-    Range<UInt64>, [Step]
+  private static func continuations(of runs: [[ModelStep]], _ model: RaftModel) -> LazyMapSequence<
+    Range<UInt64>, [ModelStep]
   > {
     var free = model
     free.bounds = Bounds()

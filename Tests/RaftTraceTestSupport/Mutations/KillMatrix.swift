@@ -39,9 +39,9 @@ package struct KillMatrix: Sendable {
     /// The deviation in that recording, if it has no violation.
     package var deviationWithState: String?
     /// The kept run that breaks a property of Figure 3.
-    package var damagingRun: [Step]?
+    package var damagingRun: [ModelStep]?
     /// The run in which the messages alone show a violation.
-    package var runOfMessages: [Step]?
+    package var runOfMessages: [ModelStep]?
     package var distinctCount: Int
 
     /// How a layer or an invariant sees it.
@@ -64,7 +64,7 @@ extension KillMatrix.Row {
     self.mutation = mutation
     distinctCount = file.distinctCount
     kills = []
-    var runs: [[Step]] = []
+    var runs: [[ModelStep]] = []
     let model = LayeredModel(mutation)
     for counterexample in file.counterexamples {
       guard let view = model.views.firstIndex(of: counterexample.view) else { continue }

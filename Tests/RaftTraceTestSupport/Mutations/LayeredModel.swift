@@ -103,7 +103,7 @@ package struct LayeredModel: TransitionSystem {
   }
 
   /// What a view sees in a step.
-  package func firing(_ view: Int, in step: Step) -> [String] {
+  package func firing(_ view: Int, in step: ModelStep) -> [String] {
     firing(view, before: step.before, step.action, after: step.after)
   }
 

@@ -20,7 +20,7 @@ enum RecordingForm: String, CaseIterable {
   }
 
   /// Records the run in this form, and checks it.
-  func detection(in steps: [Step], of model: RaftModel) throws -> Detection {
+  func detection(in steps: [ModelStep], of model: RaftModel) throws -> Detection {
     let result = try check(steps, of: model)
     guard result.verdict == .violates else { return .nothing }
     let marked = result.diagnosis.story?.told.steps.first { $0.part == .wrongStep }
@@ -32,7 +32,7 @@ enum RecordingForm: String, CaseIterable {
     return deviation == nil ? .violation : .wrongStep
   }
 
-  private func check(_ steps: [Step], of model: RaftModel) throws -> CheckResult {
+  private func check(_ steps: [ModelStep], of model: RaftModel) throws -> CheckResult {
     switch self {
     case .etcdLogs:
       return try EtcdLogs(steps, of: model).check(isWhole: false)
@@ -53,9 +53,9 @@ enum RecordingForm: String, CaseIterable {
 
   /// The number, from 1, of the step that wrote a line; 0 for the lines before the first step.
   private func stepNumber(
-    of position: SourcePosition, _ symbols: TraceSymbols, _ steps: [Step], _ model: RaftModel
+    of position: SourcePosition, _ symbols: TraceSymbols, _ steps: [ModelStep], _ model: RaftModel
   ) -> Int? {
-    func firstStep(reaching lastLine: ([Step]) -> Int) -> Int? {
+    func firstStep(reaching lastLine: ([ModelStep]) -> Int) -> Int? {
       (0...steps.count).first { lastLine(Array(steps.prefix($0))) >= Int(position.line) }
     }
     switch self {
@@ -72,11 +72,11 @@ enum RecordingForm: String, CaseIterable {
     }
   }
 
-  private func messageRecording(_ steps: [Step], of model: RaftModel) -> MessageRecording {
+  private func messageRecording(_ steps: [ModelStep], of model: RaftModel) -> MessageRecording {
     MessageRecording(steps, of: model, showsState: self == .messagesAndState, followsGuide: true)
   }
 
-  private static func allEvents(_ steps: [Step], of model: RaftModel, _ symbols: TraceSymbols) -> [TraceEvent]
+  private static func allEvents(_ steps: [ModelStep], of model: RaftModel, _ symbols: TraceSymbols) -> [TraceEvent]
   {
     var trace = BehaviorTrace(of: model, symbols: symbols)
     trace.begin(model.initialState)

@@ -12,7 +12,7 @@ struct StateRecording {
   private let voterCount: Int
 
   /// All servers of the model must be voters throughout the run.
-  init(_ steps: [Step], of model: RaftModel, marksRestarts: Bool = true) {
+  init(_ steps: [ModelStep], of model: RaftModel, marksRestarts: Bool = true) {
     let initial = model.initialState
     voterCount = initial.serverCount
     lines = initial.allServers.map { Self.line(of: $0, initial[$0], restarts: false) }

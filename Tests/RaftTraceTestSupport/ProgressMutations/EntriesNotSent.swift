@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A leader sends only empty requests.
 struct EntriesNotSent: ProgressMutation {

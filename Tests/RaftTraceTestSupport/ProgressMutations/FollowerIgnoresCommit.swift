@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A follower ignores leaderCommit.
 struct FollowerIgnoresCommit: ProgressMutation {

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// The election timer never fires again after the first term.
 struct FollowerNeverCampaigns: ProgressMutation {

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A follower blocks in the handler of AppendEntries once it has two entries.
 struct HandlerNeverReturns: ProgressMutation {

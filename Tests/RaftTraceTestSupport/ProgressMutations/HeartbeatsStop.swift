@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A leader sends nothing more once it has committed an entry of its term.
 struct HeartbeatsStop: ProgressMutation {

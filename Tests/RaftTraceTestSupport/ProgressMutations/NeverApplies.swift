@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// Only a leader applies committed entries.
 struct NeverApplies: ProgressMutation {

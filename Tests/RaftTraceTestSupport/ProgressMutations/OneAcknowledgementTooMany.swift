@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A leader does not count its own log toward a commit.
 struct OneAcknowledgementTooMany: ProgressMutation {

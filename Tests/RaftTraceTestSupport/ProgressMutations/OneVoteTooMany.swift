@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A candidate does not count its own vote.
 struct OneVoteTooMany: ProgressMutation {

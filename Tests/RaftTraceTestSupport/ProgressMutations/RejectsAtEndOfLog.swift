@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A follower rejects a request whose previous entry is the last of its log.
 struct RejectsAtEndOfLog: ProgressMutation {

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A server keeps its vote when it enters a new term.
 struct VoteKeptInNewTerm: ProgressMutation {

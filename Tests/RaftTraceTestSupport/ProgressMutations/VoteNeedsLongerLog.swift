@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A voter refuses a candidate whose log equals its own.
 struct VoteNeedsLongerLog: ProgressMutation {

@@ -133,7 +133,7 @@ package struct TimedModelRun {
     var after = before
     do { try model.take(action, in: &after) } catch { return [] }
     let packets = after.network.packets
-    trace.record(Step(before: before, action: action, after: after), sent: packets)
+    trace.record(ModelStep(before: before, action: action, after: after), sent: packets)
     after.network = Network()
     state = after
     var numbers: [UInt64] = []

@@ -26,7 +26,7 @@ struct SimulatedRecording {
   private(set) var dialect = BehaviorTrace.dialect
   let ids: [ServerID]
 
-  init(_ steps: [Step], of model: RaftModel, hasMessages: Bool, seed: UInt64) {
+  init(_ steps: [ModelStep], of model: RaftModel, hasMessages: Bool, seed: UInt64) {
     var trace = BehaviorTrace(of: model, symbols: symbols)
     let initial = steps[0].before
     trace.begin(initial)

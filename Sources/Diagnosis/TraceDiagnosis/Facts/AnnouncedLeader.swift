@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A line in which a program names its new leader without a term, and perhaps by a name that Raft's lines never use.
 package struct AnnouncedLeader: Sendable {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// Of the servers that are left, the one with the most up-to-date log (Raft §5.4.1).

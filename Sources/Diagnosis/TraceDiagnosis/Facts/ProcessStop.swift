@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// The end of a server's process.

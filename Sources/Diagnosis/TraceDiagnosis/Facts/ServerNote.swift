@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// The lines of a server that show something which no error names.

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 
 /// The advice for the program that wrote some logs.
 struct Advisor: Sendable {

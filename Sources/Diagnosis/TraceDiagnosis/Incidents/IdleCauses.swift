@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// Drafts an incident for each cause that explains nothing, for lasting slowness, and for the symptoms of a log that shows nothing else.
@@ -65,7 +65,7 @@ struct IdleCauses {
   /// The incident of the claims about one cause.
   private func draft(_ claims: [Claim]) -> IncidentDraft {
     let isStillLogged = ledger.derivation(of: claims).contains { ($0.fact as? Problem)?.status == .ongoing }
-    let isStranded = claims.contains { $0.rule?.name == Rule.newAddress.name }
+    let isStranded = claims.contains { $0.rule?.name == DiagnosisRule.newAddress.name }
     let incident = Incident(
       cause: claims[0].says.cause,
       isOngoing: (isStillLogged || isStranded) && !seen.isReplaced,

@@ -1,5 +1,5 @@
 import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// The incidents that endanger the data of a whole cluster, and that no single ledger shows.

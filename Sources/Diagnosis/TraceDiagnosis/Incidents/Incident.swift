@@ -1,5 +1,5 @@
 package import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// One cause, its effects on the cluster, the lines that show both, and what to do.

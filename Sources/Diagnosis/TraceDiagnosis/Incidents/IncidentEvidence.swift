@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// Selects the lines that a report shows with an incident: its errors, and what Raft did meanwhile.

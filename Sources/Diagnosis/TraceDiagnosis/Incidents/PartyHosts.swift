@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 package import TraceHistory
 
 /// The hosts of servers, because advice has to say where to go, which an ID does not.

@@ -1,5 +1,5 @@
 import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// Something that an operator did to a cluster, and that is no fault.

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// Chooses the advice for an incident's cause and program, and keeps the steps that fit what the ledger knows.

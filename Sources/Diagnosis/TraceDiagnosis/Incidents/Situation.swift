@@ -1,5 +1,5 @@
 package import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// What the servers' logs say about the health of one cluster: its errors, its incidents, and what is needed next.

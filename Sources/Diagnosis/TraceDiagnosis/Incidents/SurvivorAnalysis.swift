@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Finds the server to recover a cluster from when too few voters are left for a quorum.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// One statement of the diagnosis, with the reason to believe it.
@@ -9,8 +9,8 @@ package struct Claim: Sendable {
     /// The claim's lines say it.
     case observed
     /// It holds in every run with these premises.
-    case inferred(Rule, from: [Int])
-    case guessed(Rule, from: [Int], assuming: Assumption)
+    case inferred(DiagnosisRule, from: [Int])
+    case guessed(DiagnosisRule, from: [Int], assuming: Assumption)
   }
 
   /// What is known about the time after the claim's period.
@@ -46,7 +46,7 @@ package struct Claim: Sendable {
     if case .guessed(_, _, let assumption) = basis { assumption } else { nil }
   }
 
-  package var rule: Rule? {
+  package var rule: DiagnosisRule? {
     switch basis {
     case .observed: nil
     case .inferred(let rule, _), .guessed(let rule, _, _): rule

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// The last pass over the ledger: of two claims that cannot both hold, a guess gives way.

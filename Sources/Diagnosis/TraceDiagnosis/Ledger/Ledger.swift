@@ -1,5 +1,5 @@
 import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// Everything that the diagnosis states about one group, each statement with its basis.
@@ -16,7 +16,7 @@ package struct Ledger: Sendable {
   /// Nil for the unnamed group of a program that has only one.
   package let namedGroup: GroupID?
   /// The rule that is being applied.
-  private var rule: Rule?
+  private var rule: DiagnosisRule?
   private var byKind: [Proposition.Kind: [Int]] = [:]
   private var bySubject: [Party: [Proposition.Kind: [Int]]] = [:]
   /// For each effect, the claim that explains it.
@@ -38,7 +38,7 @@ package struct Ledger: Sendable {
     namedGroup = symbols.isUnnamed(group) ? nil : symbols.source(of: group)
     for server in seen.group.presumed { presumed[.server(server)] = seen.group.history(of: server)?.files }
     seen.enter(into: &self)
-    for rule in Rule.all {
+    for rule in DiagnosisRule.all {
       self.rule = rule
       rule.apply(seen, &self)
     }

@@ -1,5 +1,5 @@
 package import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// What a claim says: a kind of statement, and the servers and values that it is about.

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// A problem as the ledger holds it: the observed lines, and the claim that it persists, if there is one.

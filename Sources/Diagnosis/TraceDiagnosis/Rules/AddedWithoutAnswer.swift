@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A voter that has not answered since it was added never joined.
-  static let addedWithoutAnswer = Rule(name: "AddedWithoutAnswer") { seen, ledger in
+  static let addedWithoutAnswer = DiagnosisRule(name: "AddedWithoutAnswer") { seen, ledger in
     for (change, at) in seen.evidence.membership.changes where change.kind == .added {
       let party = Party.server(change.server)
       let witness = Party.server(at.server)

@@ -1,10 +1,9 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that asks for votes for seconds, and then finds a leader that was in office meanwhile, had been left out.
-  static let aloneWithoutLeader = Rule(name: "AloneWithoutLeader") { seen, ledger in
+  static let aloneWithoutLeader = DiagnosisRule(name: "AloneWithoutLeader") { seen, ledger in
     for record in seen.group.servers where seen.seesErrors && !record.isComplete {
       for (first, found) in record.searchesForLeader {
         let during = Interval(seen.time(first, of: record.server), seen.time(found.begin, of: record.server))
@@ -50,6 +49,6 @@ extension ServerRecord {
 extension Ledger {
   /// The past times in which a server had no leader although the others had one.
   package var timesAlone: [Claim] {
-    all(.lacksLeader).filter { $0.rule?.name == Rule.aloneWithoutLeader.name }
+    all(.lacksLeader).filter { $0.rule?.name == DiagnosisRule.aloneWithoutLeader.name }
   }
 }

@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// Why a leader left office.
-  static let endOfLeadership = Rule(name: "EndOfLeadership") { seen, ledger in
+  static let endOfLeadership = DiagnosisRule(name: "EndOfLeadership") { seen, ledger in
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
       guard let end = seen.history.leaderships[place].end else { continue }
       let time = seen.time(ofEnd: end)

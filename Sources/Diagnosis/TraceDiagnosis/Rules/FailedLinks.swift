@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// The server that is in every failed link is the suspect.
-  static let failedLinks = Rule(name: "FailedLinks") { seen, ledger in
+  static let failedLinks = DiagnosisRule(name: "FailedLinks") { seen, ledger in
     let links = ledger.reports.filter(\.problem.isEvidenceAboutLink).filter {
       !ledger.isWhileDown($0, seen) && !ledger.explainsStepDown($0)
     }

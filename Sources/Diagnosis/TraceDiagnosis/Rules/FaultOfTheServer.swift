@@ -1,10 +1,10 @@
 package import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server's own fault explains what happened to it.
-  static let faultOfTheServer = Rule(name: "FaultOfTheServer") { _, ledger in
+  static let faultOfTheServer = DiagnosisRule(name: "FaultOfTheServer") { _, ledger in
     for removal in ledger.all(.removed) { ledger.explain(removal, by: ledger.causeOfRemoval(removal)) }
     let causes = ledger.all(.suffers)
     for effect in ledger.all(.lostState) {

@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// Why a process ended.
-  static let lastError = Rule(name: "LastError") { seen, ledger in
+  static let lastError = DiagnosisRule(name: "LastError") { seen, ledger in
     let reports = Dictionary(grouping: ledger.reports, by: \.problem.reporter)
     for down in ledger.all(.down) {
       guard let party = down.subject else { continue }

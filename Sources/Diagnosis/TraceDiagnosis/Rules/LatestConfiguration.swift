@@ -1,10 +1,9 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// The voters are those of the last logged configuration.
-  static let latestConfiguration = Rule(name: "LatestConfiguration") { seen, ledger in
+  static let latestConfiguration = DiagnosisRule(name: "LatestConfiguration") { seen, ledger in
     guard let voters = seen.voters(at: nil), !voters.isEmpty else { return }
     let says = Proposition(.voters, voters.map(Party.server))
     guard let line = seen.evidence.membership.configurationLine else {

@@ -1,8 +1,7 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// The last leader still leads if the logs would show a successor.
   ///
   /// The history collects every line that shows a leader. Besides elections, this rule and others use these:
@@ -13,7 +12,7 @@ extension Rule {
   /// - a step-down, or either end of a transfer: The server led until then, and why it stopped.
   /// - a step-down after several followers fell silent at once, and briefly: The leader or its network probably stalled.
   /// - a reply to entries with a higher term: The receiver probably led, and the sender deposed it.
-  static let leaderInOffice = Rule(name: "LeaderInOffice") { seen, ledger in
+  static let leaderInOffice = DiagnosisRule(name: "LeaderInOffice") { seen, ledger in
     if let incumbent = seen.incumbent, let elected = ledger.all(.elected).last {
       let office = Office(server: incumbent.leader, term: incumbent.term, seen: seen, ledger: ledger)
       guard !office.isVacated else { return }

@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A leader that stalls is replaced.
-  static let leaderStalled = Rule(name: "LeaderStalled") { seen, ledger in
+  static let leaderStalled = DiagnosisRule(name: "LeaderStalled") { seen, ledger in
     let delays = ledger.reports.filter(\.problem.mayCostLeadership)
     var changes = ledger.all(.leadershipEnded).filter(\.mayFollowStall)
     for lost in seen.history.unplacedLeaders where lost.isLost && lost.witness != nil {

@@ -1,8 +1,8 @@
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A candidate whose voters have a leader is the one that is left out.
-  static let leftOut = Rule(name: "LeftOut") { _, ledger in
+  static let leftOut = DiagnosisRule(name: "LeftOut") { _, ledger in
     for effect in ledger.current(.lacksLeader) where ledger.explanation(of: effect) == nil {
       if let move = ledger.sufferings(from: .addressChanged).last(where: { $0.subject == effect.subject }) {
         ledger.explain(effect, by: move)

@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that starts sealed stays so until it logs the start of Raft.
-  static let leftSealed = Rule(name: "LeftSealed") { seen, ledger in
+  static let leftSealed = DiagnosisRule(name: "LeftSealed") { seen, ledger in
     guard !seen.isReplaced else { return }
     let reports = ledger.reports
     for party in seen.coverage.writers where seen.coverage.logs[party]?.startsSealed == true {

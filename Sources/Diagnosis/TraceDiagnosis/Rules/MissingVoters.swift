@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A cause explains a missing leader only if it takes away the majority.
-  static let missingVoters = Rule(name: "MissingVoters") { seen, ledger in
+  static let missingVoters = DiagnosisRule(name: "MissingVoters") { seen, ledger in
     for effect in ledger.current(.noLeader, .noQuorum, .lacksLeader) {
       let search = MissingVoters(effect: effect, seen: seen, ledger: ledger)
       let candidates = search.faultsOfPeers.asList + search.ownFaults

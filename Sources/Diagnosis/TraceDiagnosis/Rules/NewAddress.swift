@@ -1,9 +1,9 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that restarts at another address, and then finds no leader, is still known by the old one.
-  static let newAddress = Rule(name: "NewAddress") { seen, ledger in
+  static let newAddress = DiagnosisRule(name: "NewAddress") { seen, ledger in
     for move in seen.group.addressChanges where seen.isStranded(.server(move.server)) {
       let party = Party.server(move.server)
       ledger.conclude(

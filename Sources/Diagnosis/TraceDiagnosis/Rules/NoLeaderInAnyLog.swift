@@ -1,12 +1,12 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// With every server's log, the servers that would have logged a leader and did not stand for the cluster.
   ///
   /// It needs no logged configuration: the servers that the logs show stand in for the voters.
-  static let noLeaderInAnyLog = Rule(name: "NoLeaderInAnyLog") { seen, ledger in
+  static let noLeaderInAnyLog = DiagnosisRule(name: "NoLeaderInAnyLog") { seen, ledger in
     let stated = ledger.current(.voters).first
     let members =
       stated?.says.subjects ?? seen.coverage.writers.filter { !ledger.holds(.removed, about: $0) }

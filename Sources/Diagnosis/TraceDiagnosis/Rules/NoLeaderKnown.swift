@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 package import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that asks for votes or reports no leader has none.
-  static let noLeaderKnown = Rule(name: "NoLeaderKnown") { seen, ledger in
+  static let noLeaderKnown = DiagnosisRule(name: "NoLeaderKnown") { seen, ledger in
     let reports = ledger.reports.filter { $0.problem.effect == .noLeader && $0.current != nil }
     let elections = seen.group.servers.compactMap { OngoingElection($0, seen.group) }
     let lasting = elections.contains(where: \.isLasting) ? elections : []

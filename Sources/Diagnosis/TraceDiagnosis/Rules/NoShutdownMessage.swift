@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A process that ended without a shutdown message crashed or was killed.
-  static let noShutdownMessage = Rule(name: "NoShutdownMessage") { seen, ledger in
+  static let noShutdownMessage = DiagnosisRule(name: "NoShutdownMessage") { seen, ledger in
     let kills = ledger.all(.down).filter { ($0.fact as? ProcessStop)?.manner == .killed }
     let downs = Dictionary(grouping: kills, by: \.lines.last)
     for (server, process, next) in seen.detailedAttempts

@@ -1,10 +1,9 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A term far above a candidate's last entry shows a long time without a leader.
-  static let oldLastEntry = Rule(name: "OldLastEntry") { seen, ledger in
+  static let oldLastEntry = DiagnosisRule(name: "OldLastEntry") { seen, ledger in
     var requests: [ServerID: (term: Term, entry: Term, line: SourcePosition)] = [:]
     for record in seen.group.servers {
       for milestone in record.milestones {

@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// One ID in two logs, at two addresses or at one time, is probably two servers.
-  static let oneIDTwoLogs = Rule(name: "OneIDTwoLogs") { seen, ledger in
+  static let oneIDTwoLogs = DiagnosisRule(name: "OneIDTwoLogs") { seen, ledger in
     for (server, process, next) in seen.detailedAttempts where seen.mayBeTwoServers(server, process, next) {
       guard let start = next?.start else { continue }
       let party = Party.server(server)

@@ -1,9 +1,9 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// How long the cluster had no leader between two leaderships.
-  static let outageBounds = Rule(name: "OutageBounds") { seen, ledger in
+  static let outageBounds = DiagnosisRule(name: "OutageBounds") { seen, ledger in
     let ends = Dictionary(ledger.all(.leadershipEnded).map { ($0.says.count, $0) }) { first, _ in first }
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
       let leadership = seen.history.leaderships[place]

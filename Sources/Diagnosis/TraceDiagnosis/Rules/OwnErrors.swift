@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// An error about a server's own state holds for that server.
-  static let ownErrors = Rule(name: "OwnErrors") { seen, ledger in
+  static let ownErrors = DiagnosisRule(name: "OwnErrors") { seen, ledger in
     let reports = ledger.reports.filter(\.problem.isAboutStateOfRunningServer).filter {
       OwnErrors(seen: seen, ledger: ledger).isWorthShowing($0.problem)
     }

@@ -1,10 +1,9 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that seeks a majority shows who the voters are.
-  static let polledVoters = Rule(name: "PolledVoters") { seen, ledger in
+  static let polledVoters = DiagnosisRule(name: "PolledVoters") { seen, ledger in
     for record in seen.group.servers where record.segments.last?.leader == nil {
       guard let last = record.lastTally,
         seen.coverage.isNearEnd(seen.time(last.last.position), within: Thresholds.retry)

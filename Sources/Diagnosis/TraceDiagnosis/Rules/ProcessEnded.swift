@@ -1,15 +1,14 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server is down from the end of its process to the next sign of life.
   ///
   /// It takes each server's attempts from `AttemptAnalysis`. For a log without Raft's lines it takes the fatal errors, and then
   /// systemd's exits. It adds claims that a server is `down`, with the cause that the end shows: `Downtime` for one process, and
   /// `LastDowntime` if no start follows. `AttemptTests`, `RuleTests` and `AttemptReportTests` test it.
-  static let processEnded = Rule(name: "ProcessEnded") { seen, ledger in
+  static let processEnded = DiagnosisRule(name: "ProcessEnded") { seen, ledger in
     let reports = ledger.reports
     let duplicates = seen.startsOfDuplicates
     for server in seen.group.servers.map(\.server) {

@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A fault that recurs until the logs end is probably not over.
-  static let recurringFault = Rule(name: "RecurringFault") { seen, ledger in
+  static let recurringFault = DiagnosisRule(name: "RecurringFault") { seen, ledger in
     guard seen.seesDatedLogs else { return }
     let losses = (ledger.lostLeaders(seen) + ledger.stalledLeaders(seen)).series(until: seen.end)
     ledger.conclude(.keepsLosingLeader, from: losses, seen)

@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server is down if its address refuses connections after its last line.
-  static let refusedAfterLastLine = Rule(name: "RefusedAfterLastLine") { seen, ledger in
+  static let refusedAfterLastLine = DiagnosisRule(name: "RefusedAfterLastLine") { seen, ledger in
     let reports = ledger.reports
     for (server, process, _) in seen.detailedAttempts
     where process.isLostToPeers {

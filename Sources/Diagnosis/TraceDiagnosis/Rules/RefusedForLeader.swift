@@ -1,10 +1,9 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A voter that turns a candidate down for its leader has one.
-  static let refusedForLeader = Rule(name: "RefusedForLeader") { seen, ledger in
+  static let refusedForLeader = DiagnosisRule(name: "RefusedForLeader") { seen, ledger in
     var requests: [[ServerID]: (count: Int, first: Stamp, last: LeaderSighting)] = [:]
     for sighting in seen.group.looseSightings {
       guard case .refusal(let candidate?, let count) = sighting.kind, seen.stands(sighting) else { continue }

@@ -1,9 +1,9 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that logs while its peers are refused does not listen at its peer address.
-  static let refusedWhileRunning = Rule(name: "RefusedWhileRunning") { seen, ledger in
+  static let refusedWhileRunning = DiagnosisRule(name: "RefusedWhileRunning") { seen, ledger in
     let reports = ledger.reports
     for (server, process, next) in seen.detailedAttempts {
       let party = Party.server(server)

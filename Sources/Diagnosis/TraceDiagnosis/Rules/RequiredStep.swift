@@ -1,8 +1,8 @@
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A step that Raft requires did not happen in an implementer's run.
-  static let requiredStep = Rule(name: "RequiredStep") { seen, ledger in
+  static let requiredStep = DiagnosisRule(name: "RequiredStep") { seen, ledger in
     for failure in seen.group.progress ?? seen.group.dueSteps {
       let party = Party.server(failure.server)
       ledger.conclude(

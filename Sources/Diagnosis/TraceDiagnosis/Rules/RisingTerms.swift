@@ -1,10 +1,9 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// Each term began with an election, also if no line shows it.
-  static let risingTerms = Rule(name: "RisingTerms") { seen, ledger in
+  static let risingTerms = DiagnosisRule(name: "RisingTerms") { seen, ledger in
     if let last = seen.history.leaderships.last, last.reference.resets != 0 { return }
     func shownTerm(_ segment: Segment) -> (term: Term, line: SourcePosition)? {
       // A new server is in term 0 or 1 until it hears of the cluster's term.

@@ -1,12 +1,11 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server is absent while its own log shows that it takes no part, also if no peer complains.
-  static let rollCall = Rule(name: "RollCall") { seen, ledger in
-    for seal in ledger.all(.suffers) where seal.rule?.name == Rule.leftSealed.name {
+  static let rollCall = DiagnosisRule(name: "RollCall") { seen, ledger in
+    for seal in ledger.all(.suffers) where seal.rule?.name == DiagnosisRule.leftSealed.name {
       ledger.addAbsence(for: seal)
     }
     for end in ledger.all(.leadershipEnded) where seen.seesErrors && seen.hasTimestamps {

@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that runs while its links time out is probably partitioned.
-  static let runningButSilent = Rule(name: "RunningButSilent") { seen, ledger in
+  static let runningButSilent = DiagnosisRule(name: "RunningButSilent") { seen, ledger in
     let reports = ledger.reports.filter { $0.problem.effect == .silent && $0.problem.isWithinCluster }
     for effect in ledger.all(.unreachable, .cutOff) {
       guard let party = effect.subject, ledger.isLastingSilence(effect), !seen.isStranded(party),

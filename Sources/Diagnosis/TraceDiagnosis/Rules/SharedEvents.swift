@@ -1,9 +1,9 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// Events that two servers log relate their clocks.
-  static let sharedEvents = Rule(name: "SharedEvents") { seen, ledger in
+  static let sharedEvents = DiagnosisRule(name: "SharedEvents") { seen, ledger in
     let writers = seen.coverage.writers
     guard writers.count > 1 else { return }
     for (writer, log) in zip(writers, ledger.all(.logShows)) {

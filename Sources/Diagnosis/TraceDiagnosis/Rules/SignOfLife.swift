@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server runs until its last line.
-  static let signOfLife = Rule(name: "SignOfLife") { seen, ledger in
+  static let signOfLife = DiagnosisRule(name: "SignOfLife") { seen, ledger in
     let leads = ledger.current(.leads).first
     let suspects = Set(
       ledger.reports.filter(\.problem.isUnrecoveredLinkFailure)

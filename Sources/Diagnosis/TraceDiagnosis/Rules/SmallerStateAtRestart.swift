@@ -1,11 +1,10 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that restarts with less state than it had has lost its data.
-  static let smallerStateAtRestart = Rule(name: "SmallerStateAtRestart") { seen, ledger in
+  static let smallerStateAtRestart = DiagnosisRule(name: "SmallerStateAtRestart") { seen, ledger in
     let losses = Dictionary(
       grouping: seen.history.restarts.filter { $0 is TermLoss || ($0 as? LogLoss)?.isSignificant == true }
     ) { $0.datingLines.first }

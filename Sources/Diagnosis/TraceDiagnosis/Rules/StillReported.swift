@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// An error that is repeated until the logs end still holds then.
-  static let stillReported = Rule(name: "StillReported") { seen, ledger in
+  static let stillReported = DiagnosisRule(name: "StillReported") { seen, ledger in
     let ongoing = ledger.reports.filter(\.problem.isOngoing)
     let witnesses = Dictionary(grouping: ongoing, by: \.problem.culprit).mapValues {
       $0.map(\.problem.reporter)

@@ -1,10 +1,9 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A server that is told to stop soon after each start is stopped by its supervisor.
-  static let stoppedAtEachStart = Rule(name: "StoppedAtEachStart") { seen, ledger in
+  static let stoppedAtEachStart = DiagnosisRule(name: "StoppedAtEachStart") { seen, ledger in
     for record in seen.group.servers {
       let party = Party.server(record.server)
       let all = seen.attempts(of: party)

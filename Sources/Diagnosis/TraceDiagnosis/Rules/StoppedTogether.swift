@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// If every server ends without a shutdown, and none notices the loss of another, they probably stopped together.
-  static let stoppedTogether = Rule(name: "StoppedTogether") { seen, ledger in
+  static let stoppedTogether = DiagnosisRule(name: "StoppedTogether") { seen, ledger in
     guard seen.seesDatedLogs else { return }
     let gaps = ledger.all(.down, .absent).compactMap { seen.silence(before: $0, ledger) }.sorted(
       byTime: \.during.end)

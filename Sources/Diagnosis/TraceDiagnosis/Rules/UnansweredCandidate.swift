@@ -1,9 +1,9 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A candidate that nobody hears or answers is probably partitioned.
-  static let unansweredCandidate = Rule(name: "UnansweredCandidate") { seen, ledger in
+  static let unansweredCandidate = DiagnosisRule(name: "UnansweredCandidate") { seen, ledger in
     guard let leader = ledger.current(.leads).first?.subject, seen.record(of: leader) != nil else { return }
     for effect in ledger.current(.lacksLeader) {
       guard let party = effect.subject, seen.endsInCampaign(party),

@@ -1,10 +1,10 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceHistory
 
-extension Rule {
+extension DiagnosisRule {
   /// A statement about the cluster needs the voters and evidence about a majority.
-  static let votersLeft = Rule(name: "VotersLeft") { seen, ledger in
+  static let votersLeft = DiagnosisRule(name: "VotersLeft") { seen, ledger in
     guard let voters = ledger.latestVoters else { return }
     VotersLeft(seen: seen, voters: voters).addShortages(to: &ledger)
     if voters.isCurrent { VotersLeft(seen: seen, voters: voters).addFinalState(to: &ledger) }

@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 package import TraceHistory
 
 /// Relates the servers' clocks by the events that two of them log: connections, elections, starts and shutdowns.

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// The offset between the clocks of two servers, found by pairing the lines that may show the same event.

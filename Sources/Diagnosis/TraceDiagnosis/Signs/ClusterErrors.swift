@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 package import TraceHistory
 
 /// Assigns the errors of each log to the main group of its cluster, in the lifetime in which they were logged.

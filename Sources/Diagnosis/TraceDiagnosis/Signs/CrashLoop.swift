@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// Starts of one server that failed in a row and for one cause.

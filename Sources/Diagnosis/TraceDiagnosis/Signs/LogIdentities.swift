@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 package import TraceHistory
 
 /// Finds the servers of the logs that never name their own, because they begin after its start.

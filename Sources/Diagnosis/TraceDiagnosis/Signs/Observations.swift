@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// What the rules may read besides the ledger: the recorded history of a group, its errors, and what its logs cover.

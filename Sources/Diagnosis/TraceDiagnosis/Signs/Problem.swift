@@ -1,5 +1,5 @@
 package import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// The errors of one cause that one server logged about itself or one peer, from the first to the last.

@@ -1,5 +1,5 @@
 package import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 extension ProcessLines {

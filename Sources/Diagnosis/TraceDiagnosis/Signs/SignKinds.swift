@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Joins the two vocabularies, so that a line means the same whether a mapping or the table of causes recognizes it.

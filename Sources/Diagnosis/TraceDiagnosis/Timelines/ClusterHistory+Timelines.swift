@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// The public form of the timelines and of the claims behind them.

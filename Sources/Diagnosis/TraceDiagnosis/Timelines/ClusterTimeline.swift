@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 package import TraceHistory
 
 /// Who leads a group, whether it has a quorum and whether it accepts writes.

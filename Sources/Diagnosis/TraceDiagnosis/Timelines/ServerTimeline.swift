@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 package import TraceHistory
 
 /// The conditions of one server until the logs end.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// A time in which the answer to a question about a server or the cluster stays the same.

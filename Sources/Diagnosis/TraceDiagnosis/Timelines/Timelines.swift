@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// What the ledger ends in: one answer for each moment, about each server and about the cluster.

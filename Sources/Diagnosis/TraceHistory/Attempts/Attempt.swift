@@ -1,6 +1,5 @@
 package import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// One run of a server's process: how it began, whether it became ready, and how it ended.
 ///

@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Divides one server's lines into its attempts, and finds how each ended and what the next one recovered.
 ///

@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// What is known about the processes of one server; a class, so that the parts of `AttemptAnalysis` share one copy.
 ///

@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 extension Attempt {
   /// The last words of a process that failed.

@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// A line with which a process may have ended: a fatal error, or the rejection of a setting or a file.
 struct FailureLine {

@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Decides which process wrote each error: the one that had started Raft, a later one that failed before it could, or neither.
 ///

@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// The lines about the life of one server's processes that the table of causes finds, and that are no events of Raft.
 package struct ProcessLines {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Compares what a server recovered at a start with what its previous process had shown.
 ///

@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Finds the end of a process whose own lines show none, as after a kill.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server started with its stored state at another address.
 package struct AddressChange: Sendable {

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// Guessed events that violate a property together.
 package struct Contradiction: Fact {

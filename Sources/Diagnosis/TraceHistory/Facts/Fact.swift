@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Something that the logs show, with the lines that show it.
 ///

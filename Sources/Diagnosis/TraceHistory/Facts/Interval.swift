@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A period on the common clock of a group.
 package struct Interval: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Numbered intervals, among which binary search finds those that overlap a period.
 package struct IntervalIndex {

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A server that repeatedly reported that it had no leader.
 package struct LeaderlessReports: ServerFact {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server that restarted with a shorter log than it had.
 package struct LogLoss: ServerFact {

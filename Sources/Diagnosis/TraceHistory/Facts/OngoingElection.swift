@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A server that is still trying to be elected when its log ends.
 package struct OngoingElection: ServerFact {

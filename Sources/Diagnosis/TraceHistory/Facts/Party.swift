@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The server that logged an error, or that an error is about.
 package enum Party: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// What a server reported shortly before a leader change.
 ///

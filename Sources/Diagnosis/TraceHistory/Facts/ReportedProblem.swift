@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// What a server reported about itself or its peers, summed over all such lines.
 package struct ReportedProblem: ServerFact, AboutDiagnostic {

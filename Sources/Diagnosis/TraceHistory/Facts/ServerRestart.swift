@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// The start of a server's process that is not its first.
 package struct ServerRestart: ServerFact {

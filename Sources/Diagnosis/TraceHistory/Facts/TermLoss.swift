@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server that restarted in a lower term than it had reached.
 package struct TermLoss: ServerFact {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Entries that a server removed from the end of its log (Raft §5.3).
 ///

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A leader that is known only because its follower ignored a vote request (dissertation §4.2.3).
 package struct UnnamedLeader: ServerFact {

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A server that is known to have led, but whose election is not logged, so it cannot be ordered among the other leaders.
 package struct UnplacedLeader: ServerFact {

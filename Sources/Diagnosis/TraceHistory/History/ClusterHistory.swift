@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// What happened to one Raft group: its servers and their processes, its membership, its leaders, and when it had none.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The server whose higher term made a leader step down.
 package struct Disruptor: Hashable, Sendable {

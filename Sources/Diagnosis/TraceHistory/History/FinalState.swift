@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 extension ClusterHistory {
   /// The condition of the group when the logs end; that of each server is in `Server.state`.

@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 extension ClusterHistory {
   /// One leader's time in office.

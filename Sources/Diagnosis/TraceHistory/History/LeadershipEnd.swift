@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 extension ClusterHistory {
   /// Why and when a leader stopped serving.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension ClusterHistory {
   /// A server joined the group, left it, or gained or lost its vote (Raft §6).

@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 extension ClusterHistory {
   /// The bounds on the time of an event that has no exact timestamp.

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 extension ClusterHistory {
   /// A period without a working leader (dissertation §9.2).

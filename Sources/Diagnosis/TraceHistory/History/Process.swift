@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension ClusterHistory {
   /// One run of a server, from its start to its end.

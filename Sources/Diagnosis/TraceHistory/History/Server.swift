@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension ClusterHistory {
   /// One server of the group.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension ClusterHistory {
   /// A period in which so many voters were down that the group had no quorum, or would have lost it with one more failure.

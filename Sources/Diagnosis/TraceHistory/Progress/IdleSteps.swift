@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The records of a server that only repeat its state, and so are no events.
 package struct IdleSteps {

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A step that Raft requires of a server and that did not happen.
 package struct ProgressFailure: ServerFact {

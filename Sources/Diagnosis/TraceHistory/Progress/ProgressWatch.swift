@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// Finds the step that is due when a run ends and does not happen, in the states, events or messages of one group.
 ///

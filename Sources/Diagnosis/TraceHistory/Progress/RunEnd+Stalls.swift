@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// The facts that describe the steps which are due.
 extension RunEnd {

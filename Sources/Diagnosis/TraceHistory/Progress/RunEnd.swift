@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Judges the steps that are due when a run ends.
 ///

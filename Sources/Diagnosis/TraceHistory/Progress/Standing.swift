@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Where one server stands by its own lines, and the steps that it waits for.
 struct Standing {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// The steps that a server has taken without the one that is due.
 struct Wait {

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// One attempt of a server to become leader, or to learn by pre-votes whether it could.
 package struct Campaign {

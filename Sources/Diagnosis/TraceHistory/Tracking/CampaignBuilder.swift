@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Folds a server's milestones into its campaigns.
 struct CampaignBuilder {

@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// Bounds the offsets between servers' clocks from the timestamps of vote and replication messages.
 ///

@@ -1,5 +1,4 @@
-import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 // A long run has many segments and milestones, and a large fleet has many tracks. These wrappers keep them small.
 

@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// The messages that a server's own lines show, by peer.
 package struct Contacts {

@@ -1,6 +1,5 @@
 package import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// The periods in which a server ends its own connections, so that their failures say nothing about its peers.
 package struct Departures {

@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// A server's attempts to be elected that are not `Campaign`s, because no line shows their terms.
 package struct ElectionAttempts: ServerFact {

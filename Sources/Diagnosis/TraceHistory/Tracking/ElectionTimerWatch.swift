@@ -1,5 +1,4 @@
-import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// Finds followers that start elections while AppendEntries from their leader still arrive at the usual rate.
 ///

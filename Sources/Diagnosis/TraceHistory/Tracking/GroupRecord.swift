@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// Everything that is kept of one group after its trace has been read; the input of every answer.
 ///

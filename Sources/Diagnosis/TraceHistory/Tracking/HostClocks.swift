@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// How the clocks of the servers differ, by the events that several of them logged.
 package struct HostClocks: Sendable {

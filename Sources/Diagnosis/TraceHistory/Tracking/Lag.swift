@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// The largest and the last number of entries by which one index was behind another.
 package struct Lag: Hashable, Sendable {

@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// Tracks replication from a leader's lines: the time from append to commit, and the followers' lag.
 package struct LeaderWork {

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// The end of a server's log as a vote shows it (Raft §5.4.1), which in terse logs is the only evidence of replication.
 package struct LogSighting {

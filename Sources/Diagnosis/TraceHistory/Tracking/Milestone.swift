@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// An event of a server that concerns an election, a restart or the membership.
 package struct Milestone {

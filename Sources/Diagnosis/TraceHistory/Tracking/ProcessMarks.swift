@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// What a track knows about the start and the end of its server's processes.
 struct ProcessMarks {

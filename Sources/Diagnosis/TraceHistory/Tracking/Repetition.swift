@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// Counts similar lines, keeps the first and the last, and decides whether they are more than a burst.
 package struct Repetition: Hashable, Sendable {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// When the first entries of each term were sent, received and acknowledged; these times bound the clock offsets.
 struct ReplicationTimes {

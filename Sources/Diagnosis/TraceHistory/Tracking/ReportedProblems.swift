@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 extension GroupRecord {
   /// What servers reported in the time window: one fact for each server, trouble and peer, in the order of the troubles.

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A run of a server's lines with one role, term and leader; nil means that the lines do not show the value.
 package struct Segment {

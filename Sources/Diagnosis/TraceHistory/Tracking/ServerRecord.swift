@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// Everything that is kept of one server, with its files concatenated.
 package struct ServerRecord {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 extension ServerTrack {
   mutating func takeState(of event: TraceEvent, _ stamp: Stamp) {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Tracks the end of the log and the commit index.
 extension ServerTrack {

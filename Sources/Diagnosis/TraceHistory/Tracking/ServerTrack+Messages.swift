@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Tracks the messages that the server sends and receives.
 extension ServerTrack {

@@ -1,6 +1,5 @@
 import LoggedErrors
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// The summary of one server's lines about one group in one file: segments, milestones and totals.
 ///

@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A run of lines in which a server reports one trouble or notice about itself or one peer.
 package struct Sign: AboutDiagnostic {

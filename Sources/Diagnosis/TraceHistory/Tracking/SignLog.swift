@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Folds what a server reports in one file into signs.
 package struct SignLog {

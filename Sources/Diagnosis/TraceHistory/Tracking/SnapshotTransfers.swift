@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// The snapshot transfers that a server's lines show, by receiver, which may be the server itself (Raft §7).
 package struct SnapshotTransfers {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// A period in which a server did nothing, by its own report.
 struct Standstill {

@@ -1,5 +1,4 @@
-import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// Measures the quality of a server's timestamps: their presence, precision and monotonicity.
 package struct TimeQuality {

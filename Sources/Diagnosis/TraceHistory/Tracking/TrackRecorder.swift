@@ -1,6 +1,5 @@
 import LoggedErrors
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// Passes each event to the track of its server, group and file.
 package struct TrackRecorder {

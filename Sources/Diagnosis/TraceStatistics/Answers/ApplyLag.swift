@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// Reports how far state machines lagged behind the commit index, and which of them stalled.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// The other candidates of a campaign's term.

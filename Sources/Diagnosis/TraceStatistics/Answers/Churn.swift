@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Reports how often leaders changed, by cause and by day, and which leadership transfers failed.

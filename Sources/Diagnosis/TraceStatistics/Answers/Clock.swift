@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// Reports clock skew, from the servers' own reports and from messages that are dated as received before they were sent.

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Reports which servers could be elected: those whose logs a majority would accept.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 /// Reports how much the log grew across elections, from the last entries that votes show.

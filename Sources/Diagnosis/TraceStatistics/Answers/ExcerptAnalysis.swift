@@ -1,6 +1,5 @@
-import TraceCore
 import TraceDiagnosis
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Chooses the facts to show for a short log excerpt, which has too few to raise any warning.

@@ -1,5 +1,5 @@
-import TraceCore
 import TraceDiagnosis
+import TraceEvents
 import TraceHistory
 /// The answers that are parts of the history: the outages, the ends of leaderships and the restarts.
 struct HistoryAnswers {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Reports the cluster's configurations and anomalies of their members.

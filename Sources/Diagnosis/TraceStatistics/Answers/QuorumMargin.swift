@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Reports how many servers followed each leader, and how many more could have failed without losing the quorum.

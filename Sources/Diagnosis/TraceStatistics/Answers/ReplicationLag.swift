@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Reports how far each follower lags behind its leader, by its last acknowledgement, and which followers needed snapshots.

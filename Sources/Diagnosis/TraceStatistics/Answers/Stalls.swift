@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Distinguishes host faults, which affect all peers at once, from network faults, which affect one peer.

@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Reports each server's election timeout and heartbeat interval, and the operations that are too slow for them.

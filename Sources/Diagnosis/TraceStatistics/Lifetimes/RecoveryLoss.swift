@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// What a cluster had committed, or may have, and a forced recovery lacks.

@@ -1,5 +1,5 @@
-import TraceCore
 import TraceDiagnosis
+import TraceEvents
 import TraceHistory
 
 extension StatisticsReport.Group {

@@ -1,7 +1,6 @@
 import LoggedErrors
-import TraceCore
 import TraceDiagnosis
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 extension StatisticsReport {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// What a check has found that keeps a cluster from getting an all-clear.
 package struct CheckedSafety {

@@ -1,5 +1,5 @@
-package import TraceCore
 package import TraceDiagnosis
+package import TraceEvents
 package import TraceHistory
 
 /// A cluster's state at every moment, as a list of phases, with the findings that are open in the last one.

@@ -1,6 +1,6 @@
 package import LoggedErrors
-package import TraceCore
 package import TraceDiagnosis
+package import TraceEvents
 package import TraceHistory
 
 /// One thing that is wrong with a process, a disk, a link or a whole cluster, from its first evidence to its recovery.

@@ -1,5 +1,5 @@
-import TraceCore
 import TraceDiagnosis
+import TraceEvents
 import TraceHistory
 
 /// Finds the faults that are open when the logs end, the leader at that time, and whether a fault would have shown.

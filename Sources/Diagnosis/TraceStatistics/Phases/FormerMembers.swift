@@ -1,5 +1,5 @@
-import TraceCore
 import TraceDiagnosis
+import TraceEvents
 import TraceHistory
 
 /// The servers that were removed from a cluster, and whether it still misses them.

@@ -1,6 +1,6 @@
 import LoggedErrors
-package import TraceCore
 package import TraceDiagnosis
+package import TraceEvents
 package import TraceHistory
 
 /// The incidents, warnings and errors of all clusters, divided into those that are open when the logs end, and history.

@@ -1,5 +1,5 @@
-package import TraceCore
 package import TraceDiagnosis
+package import TraceEvents
 package import TraceHistory
 
 /// A period in which no server's condition, and neither the leader nor the membership, changes.

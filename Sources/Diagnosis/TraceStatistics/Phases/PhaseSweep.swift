@@ -1,6 +1,6 @@
 import LoggedErrors
-import TraceCore
 import TraceDiagnosis
+import TraceEvents
 import TraceHistory
 
 /// Cuts one lifetime of a cluster into phases, wherever a fault, a leadership or the membership begins or ends.

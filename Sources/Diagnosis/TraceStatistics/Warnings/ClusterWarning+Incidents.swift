@@ -1,6 +1,6 @@
 import LoggedErrors
-import TraceCore
 package import TraceDiagnosis
+import TraceEvents
 import TraceHistory
 
 extension ClusterWarning {

@@ -1,5 +1,5 @@
-public import TraceCore
 package import TraceDiagnosis
+public import TraceEvents
 package import TraceHistory
 
 /// A named problem that is not a proven safety violation, with the facts that show it.

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// Finds whether the servers that restarted without their state can have changed the data of the others.

@@ -1,5 +1,5 @@
-package import TraceCore
 package import TraceDiagnosis
+package import TraceEvents
 import TraceHistory
 
 /// A claim as the evidence of a warning, with the lines that it rests on.

@@ -1,5 +1,5 @@
-package import TraceCore
 import TraceDiagnosis
+package import TraceEvents
 import TraceHistory
 
 /// What a check has found about the data of a group.

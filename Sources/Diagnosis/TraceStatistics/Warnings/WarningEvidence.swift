@@ -1,6 +1,5 @@
-import TraceCore
 import TraceDiagnosis
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 /// What the rule of a warning may read: the diagnosis of a group, and its facts in the time window by kind.

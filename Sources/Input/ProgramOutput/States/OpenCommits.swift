@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Watches the entries that are committed only if the commit index counts from 0, as long as the records leave that open.
 struct OpenCommits {

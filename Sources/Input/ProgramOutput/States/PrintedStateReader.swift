@@ -3,7 +3,7 @@
 // mapping. Start with `PrintedStateReader`.
 
 import ServerLogs
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 package import TraceReading
 

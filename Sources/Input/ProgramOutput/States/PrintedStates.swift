@@ -1,5 +1,5 @@
 package import ServerLogs
-import TraceCore
+import TraceEvents
 package import TraceIO
 package import TraceReading
 

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 package import TraceIO
 
 /// A log without a line about Raft, whose other lines show which program wrote it.

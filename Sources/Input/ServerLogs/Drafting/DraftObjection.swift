@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A violation that the checker finds when a drafted mapping reads the logs it was drafted from.
 package struct DraftObjection: Sendable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The shapes of the lines that a guess has read, each with its first line and its rule.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Keeps the secrets and the redacted names of a sample line out of the template that is drafted from it.

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 
 /// Decides quickly whether a line can match a table of causes.
 final class CauseFilter: Sendable {

@@ -1,5 +1,5 @@
 package import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A reader of server logs, which keeps their warnings and errors beside the events.

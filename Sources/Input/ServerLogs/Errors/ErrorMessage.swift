@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The message of an error line without its header, for any logger.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// What the words of an error line show: its wording without numbers, the servers that it names, and a duration.

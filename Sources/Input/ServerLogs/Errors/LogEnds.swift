@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The starts of the first and the last of some lines, whose timestamps are read only when the log has ended.

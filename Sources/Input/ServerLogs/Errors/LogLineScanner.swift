@@ -1,5 +1,5 @@
 import LoggedErrors
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 
 /// Finds the level, the time and the wording of each line of one log, without a mapping.

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Tells the server's lines from those of other programs where no tag does, by the style of their headers.

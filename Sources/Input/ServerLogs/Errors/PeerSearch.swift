@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the words of an error that may name a server, and the other end of the connection that failed.

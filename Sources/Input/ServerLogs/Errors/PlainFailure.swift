@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Recognizes what a program prints when it cannot start, before it has set up its logger.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Carries variables from one line of a server to the next, and tests the conditions that use them.

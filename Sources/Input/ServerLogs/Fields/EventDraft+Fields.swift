@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension EventDraft {
   /// Sets one field, other than a server list, to a value encoded according to its `FieldKind`.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension EventName {
   /// Whether an event of this name has the field; every event has `server` and `group`.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The kind of value that a mapping field holds.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A field that a template's placeholder or a rule's `set:` can fill, named as in the native format.
 enum MappingField: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A named value that a logger wrote: a member of a JSON object, or a `key=value` pair.

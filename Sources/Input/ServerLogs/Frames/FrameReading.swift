@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The state of reading one file whose messages may be inside another logger's frame.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A word at the start of a line of text, where a logger writes its frame.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A library's message that was found inside a logger's frame (see `LineFrame`).
 struct FramedMessage {

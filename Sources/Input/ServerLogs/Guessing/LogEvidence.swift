@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Weighs whether some lines are a log of Raft, or at least a log with errors.

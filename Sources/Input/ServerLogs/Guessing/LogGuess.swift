@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 package import TraceIO
 import TraceReading
 

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The punctuation of a line's time and level, which is the same in all lines of one logger.

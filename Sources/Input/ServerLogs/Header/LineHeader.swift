@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The header of a line of any logger: its level and, on demand, its time and the start of its message.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Remembers the headers of recent lines, because a logger changes only the digits before the level.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The values of a mapping's variables, which carry information from a server's earlier lines to its later ones.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The fixed words of a mapping's election rules, by which such a line is recognized even if it cannot be read.

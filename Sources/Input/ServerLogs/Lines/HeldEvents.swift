@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Holds back events that a new process may log before its start line, until the next event shows their incarnation.
 ///

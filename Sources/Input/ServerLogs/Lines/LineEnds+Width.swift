@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the width at which a terminal or a pager has wrapped or cut the lines of a log.

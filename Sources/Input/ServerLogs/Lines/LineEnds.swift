@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Detects lines whose last number may be truncated, at the end of an excerpt or at a terminal's width.

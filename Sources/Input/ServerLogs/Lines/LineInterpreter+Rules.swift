@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Chooses the rule that applies to a matched line, and collects its values.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What became of a line; the cases correspond to those of `MappingTest.Reading`.
 enum LineReading: Hashable {

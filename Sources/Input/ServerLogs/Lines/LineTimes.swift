@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Settles the time of each matched line: the program's own, a collector's, or that of the line which it continues.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The meaning of one kind of log line.
 struct MappingRule: Sendable {

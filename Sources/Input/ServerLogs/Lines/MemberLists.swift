@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The member lists that a line shows.
 struct MemberLists {

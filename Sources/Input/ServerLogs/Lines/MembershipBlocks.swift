@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Assembles the member lists that a program logs with one line per member.
 struct MembershipBlocks {

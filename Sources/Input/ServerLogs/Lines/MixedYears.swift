@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 
 /// Keeps the times of a file continuous if only some of its lines have a year, as when a program and its library log differently.
 ///

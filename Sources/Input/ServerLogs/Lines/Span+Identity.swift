@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Classifies and normalizes server names.
 extension Span<UInt8> {

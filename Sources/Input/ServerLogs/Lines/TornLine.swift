@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Recognizes a line that a full disk or a crash has cut off, and that runs into the next one.

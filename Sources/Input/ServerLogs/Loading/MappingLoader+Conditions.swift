@@ -1,5 +1,5 @@
 import MappingSyntax
-import TraceCore
+import TraceEvents
 
 extension MappingLoader {
   /// Reads `where: {candidate: $server}`: fields and variables of the line, and what they are compared with.

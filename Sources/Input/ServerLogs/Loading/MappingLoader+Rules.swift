@@ -1,5 +1,5 @@
 import MappingSyntax
-import TraceCore
+import TraceEvents
 
 extension MappingLoader {
   private static let ruleKeys = [

@@ -1,5 +1,5 @@
 public import MappingSyntax
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Parses and validates a mapping file.

@@ -1,5 +1,5 @@
 import MappingSyntax
-import TraceCore
+import TraceEvents
 
 /// Checks that a rule supplies every field that its events require, and no field that they lack.
 struct RuleCheck {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Tracks which server a file is the log of.
 ///

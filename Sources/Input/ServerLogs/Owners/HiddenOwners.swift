@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Detects that several groups or servers were read as one, because an unknown frame does not distinguish them.

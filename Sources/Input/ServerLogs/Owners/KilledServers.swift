@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Distinguishes the lines of servers that an earlier test killed from those of new servers with the same names.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The owner stage: assigns each line of a log to a cluster, a server and a process.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Tracks the sources of a file's lines, so that logs merged by a collector are still attributed to separate servers.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 package import TraceIO
 
 /// Surveys many lines of a log for facts about their owners that no single line shows.

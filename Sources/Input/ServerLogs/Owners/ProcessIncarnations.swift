@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The value of a `{life}` placeholder, usually a process ID, which distinguishes a server's incarnations.
 struct LoggedProcessID: Hashable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What is known so far about the server behind one source.
 struct SourceOwner {

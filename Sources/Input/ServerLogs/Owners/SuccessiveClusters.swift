@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The clusters that a file shows in sequence, as in a test run that creates one per test.
 package struct SuccessiveClusters {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Infers unlogged restarts from a term that drops to 0 or a commit index that drops to 0 or 1.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Scans for the end of a placeholder's text.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds a template within a line, for `--line` and the `part` of a rule.

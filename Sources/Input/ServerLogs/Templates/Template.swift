@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A line pattern of literal text and placeholders (holes): `{server:hex} became leader at term {currentTerm}`.
 struct Template: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Orders the configurations that one group logs in one instant, so that each changes one server (dissertation §4.1).
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The place of a log line in the course of a process and a term, as far as the line shows it by itself.
 struct LineStep {

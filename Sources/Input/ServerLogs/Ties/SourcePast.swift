@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What the earlier lines of a source have shown, which decides how its next tied lines are ordered.
 ///

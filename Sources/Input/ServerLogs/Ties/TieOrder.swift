@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Orders the lines of a search result that share a timestamp, once the file has shown that it did not keep their order.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The lines of one source that match a rule and share both the collector's and the program's timestamp.
 ///

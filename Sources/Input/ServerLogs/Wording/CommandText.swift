@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the command in a line about applying or committing an entry, such as `x=1` in `Applying index 2 cmd x=1 at T3`.

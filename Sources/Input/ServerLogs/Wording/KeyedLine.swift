@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A structured line, split into keys and values.

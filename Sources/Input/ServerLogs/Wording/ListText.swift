@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds lists of varying length in a message: `Entries:[{1 1 x} {2 1 y}]`, `log=[]`, `map[1:0 2:0]`.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// How the lines of an unknown program show their server and its term, as samples of its logs suggest.
 package struct LogStyle {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A part of a message: text that all lines of its shape have, or a value that varies.
 enum MessagePiece: Hashable, Sendable {

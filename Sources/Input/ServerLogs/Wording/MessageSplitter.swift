@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Splits a message into fixed text and values: numbers, and words that contain digits.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A message or a key as lowercase words; `lastLogIndex` and `last_log_index` are three words each.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the names of servers that have no digits, such as `alice` and the `B` of `Node B`.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the server that the beginning of a line names, as in `[Node 1] [LEADER]`.
 package struct PrefixServers {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A Raft message that a line reports: `S1 -> S0 Append`, `n1 sends RequestVote to n2`, `got vote from 3`.
 ///

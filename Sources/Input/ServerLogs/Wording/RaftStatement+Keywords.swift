@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Recognizes starts, and statements that consist of a keyword.
 extension RaftStatement {

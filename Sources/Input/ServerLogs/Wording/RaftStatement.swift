@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What a message says about Raft, judged by its wording alone.
 enum RaftStatement: Hashable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A name that consists of letters and a small number, such as `S1` or `node-2`.
 package struct ServerName {

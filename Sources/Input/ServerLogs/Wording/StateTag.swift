@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The role and the term that a line shows directly after its server, without words: `p2(L,4)`, `S0(4,Leader)`, `[2-4]`.

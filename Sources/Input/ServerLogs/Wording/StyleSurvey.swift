@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Derives a `LogStyle` from samples of all logs of an input.

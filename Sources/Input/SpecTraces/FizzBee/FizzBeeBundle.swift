@@ -1,6 +1,6 @@
 import ProtobufDecoding
 import SwiftProtobuf
-import TraceCore
+import TraceEvents
 import TraceIO
 import TraceReading
 

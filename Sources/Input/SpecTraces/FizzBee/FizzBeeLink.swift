@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// One link (FizzBee's term for a transition) of a counterexample, with the state that it leads to.
 struct FizzBeeLink {

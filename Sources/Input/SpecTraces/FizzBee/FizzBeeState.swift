@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A state of a FizzBee model: the instances of its roles with their fields, and its global variables.
 struct FizzBeeState {

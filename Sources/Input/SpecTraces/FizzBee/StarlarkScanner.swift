@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Scans the literals that FizzBee prints: Starlark's, its own records, and references to roles.

@@ -3,7 +3,7 @@
 // finds the variables that hold Raft's state, `SpecReading` reads them, and events come from the differences
 // between consecutive states. Start with `BehaviorReader`, the simplest reader that joins these steps.
 
-import TraceCore
+import TraceEvents
 import TraceIO
 import TraceReading
 

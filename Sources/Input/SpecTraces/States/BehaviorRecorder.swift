@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Keeps the states of an input's behaviors in `TraceSymbols.run.behaviors`, within a bound on memory.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension BehaviorState.Server {
   /// The events of a step into another state, as a reader of these two states would emit them.

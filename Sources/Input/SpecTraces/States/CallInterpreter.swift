@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Emits the messages of calls between servers, and the servers' changes that lie between those messages.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Translates calls and returns into Raft's messages; an argument whose meaning is in doubt stays unknown.
 struct CallTranslator {

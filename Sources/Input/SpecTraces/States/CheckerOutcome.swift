@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What a model checker's file says about a behavior besides its states.
 struct CheckerOutcome {

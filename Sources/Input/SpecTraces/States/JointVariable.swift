@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A variable such as `configOld` or `newVoters`, which makes a joint configuration together with that of the voters.
 ///

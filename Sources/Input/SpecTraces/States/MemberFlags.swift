@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The variables that divide the servers into two kinds, and so may say which of them are voters.
 struct MemberFlags {

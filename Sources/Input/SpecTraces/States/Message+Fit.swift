@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension Message {
   /// How well a request explains a follower's step: 2 if it causes the log's change, 1 if it may, 0 if not.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Decides whether one step of a specification restarts a server: a mapping says so, or nothing else explains the lost state.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A call of another process's function, or its return, in a specification that has no network.
 struct SpecCall: Sendable {

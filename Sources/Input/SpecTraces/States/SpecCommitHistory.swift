@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Reads commits from a history variable, for specifications whose servers have no commit index.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Reads a configuration from the value of a variable or of a log entry.
 struct SpecConfiguration {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Which variables of a behavior are read, which are not, and which parts of Raft's state are missing.

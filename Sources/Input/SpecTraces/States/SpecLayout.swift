@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The variables in which a specification keeps each concept, as determined from the first state of a behavior.

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// The names of a specification's variables, and the meanings of the words in them.
 ///

@@ -1,5 +1,5 @@
 package import MappingSyntax
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Loads a mapping for state sequences, whose names take precedence over the standard ones.

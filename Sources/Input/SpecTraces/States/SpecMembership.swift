@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds out where a specification keeps its configurations, and notices the values that could be one but are not understood.
 struct SpecMembership {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The messages in flight in one state of a specification, with the number of copies of each.
 ///

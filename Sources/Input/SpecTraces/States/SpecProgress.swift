@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Reads the leaders' `nextIndex` and `matchIndex` from the states of a behavior.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Relates the differences of a step to the parts of Raft's state.
 extension SpecReading {

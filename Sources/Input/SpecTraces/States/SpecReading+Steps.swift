@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The values that can be read only by comparing a state with the one before.
 extension SpecReading {

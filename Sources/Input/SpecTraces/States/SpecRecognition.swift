@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Recognizes variables with new names by their first change.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension SpecServer {
   /// Whether the volatile state, and at most the vote besides, has returned to its initial values, as in a restart (Raft Figure 2).

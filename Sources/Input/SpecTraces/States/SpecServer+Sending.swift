@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The states between the calls of an atomic action, which a model checker does not print.
 extension SpecServer {

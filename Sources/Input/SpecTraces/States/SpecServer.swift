@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server's state in a specification, in the terms of Raft Figure 2.
 struct SpecServer: Equatable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension SpecState {
   private static let exportedVariables: Set = [

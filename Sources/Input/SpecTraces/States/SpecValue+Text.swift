@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 package import TraceIO
 
 /// Writes values in the syntaxes of the tools.

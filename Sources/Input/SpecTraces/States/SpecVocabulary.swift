@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A mapping's names and words, ready to be looked up.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceIO
 
 /// Keeps the printed states of an input's behaviors, which the readers otherwise reduce to events and differences.

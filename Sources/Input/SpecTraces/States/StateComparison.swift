@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Compares two states of any specification leaf by leaf.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceIO
 
 /// Translates the states of a specification's behavior into Raft events.

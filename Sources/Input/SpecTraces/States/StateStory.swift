@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Emits the events of one server in one step of a specification.
 ///

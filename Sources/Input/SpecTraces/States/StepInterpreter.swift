@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Emits the events of one step of a specification: the servers' changes, and the messages delivered, sent and lost.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What became of the messages that one step of a specification removes from the network or adds to it.
 ///

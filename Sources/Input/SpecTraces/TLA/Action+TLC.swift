@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Reads the forms in which TLC names an action.
 extension BehaviorState.Action {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Relates the values that TLC computes to those that it printed earlier.
 extension SpecValue {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Scans Quint's syntax, which shares its tokens with TLA+, into the values that Quint's ITF gives.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Scans values of TLA+ in the syntax in which TLC and Apalache print them.

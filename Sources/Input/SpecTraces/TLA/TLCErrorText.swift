@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Gathers the lines in which TLC describes a failed assertion or an evaluation error, before it prints the behavior.
 package struct TLCErrorText {

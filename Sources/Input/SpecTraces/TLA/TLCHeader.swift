@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The line that begins a state in TLC's text: `State 2: <Next line 12, col 5 to line 14, col 9 of module M>`.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A line of TLC's text that says why a behavior is printed, or how it ends.
 enum TLCRemark {

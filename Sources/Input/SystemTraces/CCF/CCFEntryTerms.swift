@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The known terms of one log's entries, kept as the latest few runs of equal terms.
 struct CCFEntryTerms {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Interprets the lines about entries, commits and configurations.
 extension CCFInterpreter {

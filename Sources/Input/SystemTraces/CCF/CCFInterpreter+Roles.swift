@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Interprets role changes; a server that changes role drops the entries after its last signature, which cannot be committed.
 extension CCFInterpreter {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Translates CCF's trace lines into Raft events.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The raw fields of one trace line, which `CCFInterpreter` interprets.
 struct CCFLine: TaggedLine {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The raw fields of a message; each type uses only some of them.
 struct CCFPacket: Equatable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The state of one server that is needed to interpret its next line.
 struct CCFServerView {

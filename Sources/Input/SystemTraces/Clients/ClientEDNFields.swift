@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Extracts the fields of a record of a Jepsen history, and skips unknown keys.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The fields of a record while a scanner gathers them, in any order and from either syntax.
 struct ClientFields {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The records of a history, ordered by the time of their calls and returns on one clock.
 struct ClientHistory {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Parses one JSON line into the fields of a record, and skips unknown keys.

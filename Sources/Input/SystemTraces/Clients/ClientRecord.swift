@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// One record of a client history: a call, a return, or a whole operation.
 struct ClientRecord {

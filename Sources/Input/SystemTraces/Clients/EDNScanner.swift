@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A pull scanner over EDN, the notation of Clojure's data, as far as histories of Jepsen need it.
 ///

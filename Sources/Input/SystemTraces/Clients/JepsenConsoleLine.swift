@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// An operation as Jepsen prints it to its console, to `jepsen.log` and to `history.txt`.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Converts the records of one server's stable storage to events about its term, vote, log and commit index.
 ///

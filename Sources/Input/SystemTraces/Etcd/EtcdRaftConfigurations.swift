@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The configurations that a trace shows, each parsed once per spelling.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Translates the trace lines of etcd's Raft library into Raft events.
 struct EtcdRaftInterpreter {

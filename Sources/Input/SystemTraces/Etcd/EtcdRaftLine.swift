@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The raw fields of one trace line, which `EtcdRaftInterpreter` interprets.
 struct EtcdRaftLine: TaggedLine {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The raw fields of `msg`; the library uses the same ones for every type.
 struct EtcdRaftMessage {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension Configuration {
   /// The configuration that a proposal leads to from this one; nil if the trace does not determine it.

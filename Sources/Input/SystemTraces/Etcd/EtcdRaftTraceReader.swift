@@ -3,7 +3,7 @@
 // Each format has a folder with its own `TraceReader`. Start with `EtcdRaftTraceReader`, which is typical:
 // `EtcdRaftLineScanner` parses a line, and `EtcdRaftInterpreter` turns it into events.
 
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 package import TraceReading
 

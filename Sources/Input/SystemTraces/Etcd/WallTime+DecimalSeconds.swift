@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension WallTime {
   /// Reads decimal seconds since 1970, such as `1712329729.6024537`, without the rounding of a double.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The event names of Specula's instrumentation of hashicorp/raft.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Parses a line that an instrumented library writes: a JSON object with a tag, a time and an event.

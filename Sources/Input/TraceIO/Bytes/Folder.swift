@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The content of a folder of the file system or of an archive.
 package enum Folder {

@@ -3,7 +3,7 @@
 // The folder Collectors removes the wrappers of log collectors, and Order arranges a log's lines. The target
 // also has `JSONScanner`, `TimestampScanner`, and `OutputFile`, through which files are written.
 
-package import TraceCore
+package import TraceEvents
 
 /// The lines of a source, numbered from 1, in bounded memory.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Remembers what was found in recent lines by their shapes, because most lines of a log differ only in their digits.
 package struct RecentShapes<Value> {

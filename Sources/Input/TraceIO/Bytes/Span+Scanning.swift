@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Small searches that all readers of text share.
 extension Span<UInt8> {

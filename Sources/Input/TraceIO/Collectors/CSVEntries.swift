@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Streams the rows of a CSV export (RFC 4180) whose header names a column with the log line.
 final class CSVEntries: EntryReader {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The cells of one CSV record.
 ///

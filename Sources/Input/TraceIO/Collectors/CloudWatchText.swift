@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Unwraps what `aws logs filter-log-events` and `get-log-events` print with `--output text`.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// What a collector recorded about a line besides its text.
 package struct LineOrigin {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What a key, column or label of an export means.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Joins the lines of a state that has one `name: value` in each, with the heading above them.
 final class FieldLines: EntryReader {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Streams the records of JSON documents of any size and layout, holding one record at a time.
 ///

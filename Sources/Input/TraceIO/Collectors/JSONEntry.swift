@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A JSON value that is one record of a collector, or one line of a program that logs JSON.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Streams the journal's output modes that write one field per line: `export` and `verbose`.
 final class JournalEntries: EntryReader {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Recognizes a collector's prefix that only some lines of a file have.
 ///

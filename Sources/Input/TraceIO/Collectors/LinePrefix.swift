@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A text that a collector puts before every line.
 package enum LinePrefix: CaseIterable {

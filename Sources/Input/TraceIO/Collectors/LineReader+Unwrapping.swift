@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The stage between a file's text and format detection, which removes what collectors have added.
 extension LineReader {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Streams the rows of a program's own table in CSV or TSV as JSON objects, whose keys are the titles of the columns.
 ///

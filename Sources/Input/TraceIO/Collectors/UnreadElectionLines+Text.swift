@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension UnreadElectionLines {
   /// Counts an unread text of any format if it is about an election.

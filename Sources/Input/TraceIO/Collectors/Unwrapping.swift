@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// What was removed from the lines of one file, and what is known about their order and their positions in the file.
 package final class Unwrapping: EntryLocator {

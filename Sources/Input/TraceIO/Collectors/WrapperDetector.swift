@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the outermost wrapper of an input from its first bytes.
 ///

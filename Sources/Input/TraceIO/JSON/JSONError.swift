@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A position at which the bytes are not the expected JSON (RFC 8259).
 package struct JSONError: Error, Equatable, Sendable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension JSONScanner {
   /// Consumes an integer without a fraction or an exponent; throws if it does not fit in `UInt64`.

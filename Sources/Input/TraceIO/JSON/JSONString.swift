@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A string in the scanned bytes, held as the range between its quotation marks.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension JSONWriter {
   mutating func appendQuoted(_ text: String) {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The words for roles, answers and kinds of message.
 extension Lexicon {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Says what the name of a field means, for every reader that is not told by its format.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Recovers the `timeGoesBack` doubts of server logs from a trace that was converted from them.
 ///

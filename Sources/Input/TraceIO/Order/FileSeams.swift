@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Tracks the lines of a `FileSequence` to decide whether each file continues the earlier ones.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Files that may hold one log, oldest first: rotated files, downloads from the same pods, or overlapping copies.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Applies the order stage to a server's own lines.
 extension LineReader {

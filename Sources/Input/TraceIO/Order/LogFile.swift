@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// How a file of a server log begins, which decides whether it continues another file.
 package struct LogFile {

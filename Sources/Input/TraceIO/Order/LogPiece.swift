@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Lines of one log whose order is known, such as one rotated file or one download among several that were joined.
 struct LogPiece {

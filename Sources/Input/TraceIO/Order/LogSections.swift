@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The sections of a bundle, such as the output of `minikube logs`, which lists the newest container of a program first.
 package struct LogSections {

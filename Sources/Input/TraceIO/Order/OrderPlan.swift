@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Decides from their timestamps in which order the lines of an input were written.
 ///

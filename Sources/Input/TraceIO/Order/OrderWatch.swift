@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The last step of the order stage: finds the positions at which a server's events are still not in a known order.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The order stage: delivers entries oldest first, and each overlap once.
 ///

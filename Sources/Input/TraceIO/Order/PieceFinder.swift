@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Splits a log into pieces, such as concatenated files, where its timestamps jump back.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Finds the few timestamps that contradict their neighbours, such as one with a wrong year.
 package enum StrayTimes {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Orders the entries of a search result that share the collector's timestamp.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Knows in which order a program can write its lines; `TiedLines` calls it for each instant of each source.
 package protocol InstantOrder: AnyObject {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// What the order stage needs to know about the lines of an input, without their text.
 struct TimedLines {

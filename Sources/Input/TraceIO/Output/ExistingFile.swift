@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// What a file that an output would replace appears to be, judging by its name and its content.
 package enum ExistingFile {

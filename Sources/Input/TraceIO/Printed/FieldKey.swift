@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A key of a program's records, which is looked up once however many records have it.
 package final class FieldKey {

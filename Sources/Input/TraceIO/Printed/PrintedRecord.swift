@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The fields of one line, after any prefix and at any depth.
 package struct PrintedRecord {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The text by which a command is identified.
 extension PrintedValue {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The parts of a struct, a map, a tuple or a list.
 extension PrintedValue {

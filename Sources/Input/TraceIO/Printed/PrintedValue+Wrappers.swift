@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The locks, cells and containers that a program prints around a value.
 extension PrintedValue {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A value as a program prints it: in JSON, logfmt or EDN, or as Go, Rust, Java, Python, Ruby and Node do by default.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the end of a long list that equals or extends a recent one, without scanning their common part again.
 ///

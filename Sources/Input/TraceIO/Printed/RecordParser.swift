@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the fields of lines, and remembers what their keys mean.
 package final class RecordParser {

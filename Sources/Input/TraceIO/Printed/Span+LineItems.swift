@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Splits a whole line into items, of which those without a key are prose, a logger's prefix or a value by itself.
 extension Span<UInt8> {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The place of an item: a value, and its key if it has one.
 struct ItemPlace {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the ends of the quotations and brackets in printed text.
 extension Span<UInt8> {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A part of a printed entry that `--redact` replaces with one pseudonym.
 package struct CommandPart: Sendable {

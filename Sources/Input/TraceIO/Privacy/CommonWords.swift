@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The words that `--redact` keeps, because they identify nobody.
 enum CommonWords {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A word whose parts are separated by dots, like the labels of a host name; an address ends it.
 struct DottedWord {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Recognizes a host or a user in a quotation by the form of a word and by the text around it.
 ///

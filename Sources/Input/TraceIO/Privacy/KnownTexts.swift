@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The private names and values that were seen so far, by their digests, so that they can be found in any text.
 struct KnownTexts {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// An IP address in a text.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Replaces the value of a field in a quotation, if the field's name says that it is a host, a key or a value.
 ///

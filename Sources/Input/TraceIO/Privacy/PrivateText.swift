@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the host names, addresses, keys and values in a text.
 ///

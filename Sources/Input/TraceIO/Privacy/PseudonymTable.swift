@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The pseudonyms of one command, numbered in the order in which the names are met.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Prepares the lines of one file for quoting, and masks the secrets that span several lines.
 package struct QuotedLines {

@@ -1,5 +1,5 @@
 import Synchronization
-package import TraceCore
+package import TraceEvents
 
 /// The one place that decides how text from the input is shown: always without secrets, and with pseudonyms once `begin` was called.
 ///

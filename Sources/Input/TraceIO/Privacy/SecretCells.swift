@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the cells of a table's row that only the titles of their columns show to be secret.
 struct SecretCells {

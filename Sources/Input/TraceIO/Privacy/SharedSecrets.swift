@@ -1,5 +1,5 @@
 import Synchronization
-package import TraceCore
+package import TraceEvents
 
 /// The known secrets of a process, which its reader and its analyses use from their own threads.
 package final class SharedSecrets: KnownSecrets.Store {

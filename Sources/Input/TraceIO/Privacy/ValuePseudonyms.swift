@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The pseudonyms of commands and values; two values get the same pseudonym exactly if they are equal.
 ///

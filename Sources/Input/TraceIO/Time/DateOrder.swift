@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The order of the fields in a date such as `03/02/26`, from the most to the least preferred reading.
 enum DateOrder: CaseIterable {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Completes timestamps from the others of their input.
 extension LogCalendar {

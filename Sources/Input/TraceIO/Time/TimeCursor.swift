@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A position in the text of a timestamp, with the steps that consume digits and words without allocating.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A point in time, read from any of the spellings that loggers and exports commonly use.
 ///

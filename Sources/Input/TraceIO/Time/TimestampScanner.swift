@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Reads the timestamp that begins at an offset of a text, without allocating.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds a log line's own timestamp among the numbers, addresses and IDs near its start.
 enum TimestampSearch {

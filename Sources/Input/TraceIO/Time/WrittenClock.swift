@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The time of day in a timestamp, and how each spelling of it is read from a `TimeCursor`.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 
 /// Which fields of an entry are its term, its index and its command: by their names, or else by how their values behave.

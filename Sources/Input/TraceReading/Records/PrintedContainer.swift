@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the entries within whatever holds them, so that no part of a container is taken for an entry.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 package import TraceIO
 
 /// One entry of a printed log, before it is known which field is what.

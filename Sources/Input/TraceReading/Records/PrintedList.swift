@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 package import TraceIO
 
 /// The text of a printed log, or of the entries of a message.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 
 /// Reads a role within the wrappers that languages print around a constant.

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// Shortens a run that violates an invariant by removing the steps that a violation does not need.
 ///

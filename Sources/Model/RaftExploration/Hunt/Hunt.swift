@@ -1,5 +1,5 @@
 public import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A random-walk search for violations that are too deep, or in models too large, for breadth-first search.
 ///

@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A state that a walk reached, with the actions that lead to it from the initial state.
 struct HuntPlace: Sendable {

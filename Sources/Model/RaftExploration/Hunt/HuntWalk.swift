@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// One random walk of a hunt.
 struct HuntWalk {

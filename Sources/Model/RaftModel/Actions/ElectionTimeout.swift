@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Server `i` hears nothing from a leader for an election timeout and begins to campaign.

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Server `i` stores a leader's entries if its log has the entry before them, and otherwise rejects them.

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` records an acknowledgement and commits if it can, or lowers `nextIndex` after a rejection.

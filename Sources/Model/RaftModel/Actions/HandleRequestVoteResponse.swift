@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension RaftRules {
   /// Candidate `i` counts a vote, and with a majority becomes leader.

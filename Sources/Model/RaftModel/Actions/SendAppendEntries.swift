@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` sends member `j` the entries from `nextIndex` on, or a heartbeat where there are none.

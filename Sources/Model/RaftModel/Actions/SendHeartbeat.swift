@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` sends member `j` an AppendEntries request without entries.

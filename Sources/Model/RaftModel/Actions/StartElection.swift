@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Server `i` becomes candidate of the next term, votes for itself and asks all voters for their votes.

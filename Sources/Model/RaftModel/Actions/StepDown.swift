@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` does not hear from a majority and becomes follower, in the same term and with the same vote.

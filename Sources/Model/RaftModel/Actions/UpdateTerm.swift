@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Server `i` sees a term above its own in a request or a response: it adopts it and becomes follower.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension ClusterState {
   /// Appends the state with its servers renamed.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension HistoryVariables {
   /// Appends the history.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension ClusterState {
   /// Appends the messages in an order that does not depend on when they were sent.

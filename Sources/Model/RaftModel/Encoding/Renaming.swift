@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A permutation of the servers of a cluster.
 ///

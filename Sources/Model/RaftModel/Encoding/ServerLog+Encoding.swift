@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension ServerLog {
   /// Appends a server's log: the snapshot if there is one, its membership, the number of entries, and the entries.

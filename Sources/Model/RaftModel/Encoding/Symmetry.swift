@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Temporary buffers for encoding a state.
 ///

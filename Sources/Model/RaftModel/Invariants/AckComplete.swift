@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A follower acknowledges every entry of the request that it stores.
 ///

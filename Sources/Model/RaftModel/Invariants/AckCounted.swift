@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader records every acknowledgement from its current term.
 ///

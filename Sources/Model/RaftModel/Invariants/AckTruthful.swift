@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A follower acknowledges an index only if it stores the leader's entries up to that index.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A follower that accepts entries stores exactly those entries at their indices.
 ///

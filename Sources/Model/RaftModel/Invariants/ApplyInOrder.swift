@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server applies entries in log order, each once between restarts.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate campaigns in a new term, votes for itself, and has no entry of that term.
 ///

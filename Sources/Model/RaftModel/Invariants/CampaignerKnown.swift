@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server campaigns only when it knows a configuration.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate that hears from the leader of its term becomes follower.
 ///

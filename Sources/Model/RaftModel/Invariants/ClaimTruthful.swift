@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate reports its own last log entry when it requests votes.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader advances its commit index only to an entry of its own term.
 ///

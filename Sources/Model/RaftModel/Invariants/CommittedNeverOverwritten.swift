@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server never deletes or overwrites an entry that it knows to be committed.
 ///

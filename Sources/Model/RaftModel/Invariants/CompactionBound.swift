@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server compacts only applied entries and keeps the entries after them.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Every vote that a candidate counts was granted to it in this term by that server.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// At most one leader is elected in a given term.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader sends as many pending entries as fit in a message.
 ///

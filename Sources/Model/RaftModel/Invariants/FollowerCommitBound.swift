@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A follower commits no further than the entries that its leader has verified in this term.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server that sees a higher term adopts it, clears its vote, and becomes follower.
 ///

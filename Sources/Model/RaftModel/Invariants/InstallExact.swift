@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server that installs a snapshot stores it and resets its state machine to it.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Installing a snapshot never undoes progress, and keeps a log that matches the snapshot.
 ///

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// A property of Raft that is checked at every step of a model, on the complete states before and after it.
 ///

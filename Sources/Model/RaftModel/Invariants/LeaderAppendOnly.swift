@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader never overwrites or deletes entries in its log; it only appends new ones.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// An entry committed in a term is in the log of every leader of a later term.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Only a leader creates entries, with its current term, at the end of its log.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A new leader initializes matchIndex to 0 and nextIndex to its last log index + 1.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Every entry of a term is in the log of that term's leader, at the same index.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Learners neither campaign nor count toward a quorum.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A log changes only when a server creates entries as leader, receives entries, or takes or installs a
 /// snapshot.

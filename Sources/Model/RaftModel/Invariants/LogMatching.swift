@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// If two logs hold an entry with the same index and term, they are identical up to that entry.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Log indices are contiguous, and entry terms never decrease or exceed the server's term.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader's matchIndex for a server never decreases.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader's matchIndex never exceeds the prefix that the follower's log shares with its own.
 ///

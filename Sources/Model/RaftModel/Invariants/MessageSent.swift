@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server sends every message that a step requires, such as the response to a request.
 ///

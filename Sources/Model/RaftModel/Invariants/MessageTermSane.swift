@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A message carries its sender's term, and the sender's role allows that message.
 ///

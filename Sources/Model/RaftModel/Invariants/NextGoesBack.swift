@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// After a rejection, a leader decreases nextIndex unless it is already matchIndex + 1.
 ///

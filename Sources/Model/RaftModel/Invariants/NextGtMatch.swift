@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader's nextIndex for a server is greater than matchIndex and at most its last log index + 1.
 ///

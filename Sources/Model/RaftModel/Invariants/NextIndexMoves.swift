@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader's nextIndex advances only past acknowledged or sent entries, and decreases only after a
 /// rejection.

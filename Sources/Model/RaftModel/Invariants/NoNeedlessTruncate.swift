@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A follower deletes entries only from the first one that conflicts with the leader's.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server clears its candidate or leader state when it leaves that role.
 ///

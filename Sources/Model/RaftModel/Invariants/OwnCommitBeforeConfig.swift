@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader makes a single-server change only after it has committed an entry of its own term.
 ///

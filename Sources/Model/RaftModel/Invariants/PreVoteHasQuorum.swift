@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// With PreVote, a server campaigns only after a quorum grants pre-votes, or for a leadership transfer.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A pre-vote changes neither term nor vote, and goes only to an up-to-date log.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A follower acknowledges entries only if it holds the entry before them.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader commits what a quorum has acknowledged in its term.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate with the votes of a quorum becomes leader.
 ///

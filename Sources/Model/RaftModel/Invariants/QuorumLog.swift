@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Every quorum of the latest leader's configuration includes a server with all committed entries.
 ///

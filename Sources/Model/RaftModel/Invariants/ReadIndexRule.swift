@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A read is served after a quorum has confirmed the leader, and reflects all earlier commits.
 ///

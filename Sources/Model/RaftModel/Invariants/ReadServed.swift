@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader serves a read once a quorum has confirmed it and the read index is applied.
 ///

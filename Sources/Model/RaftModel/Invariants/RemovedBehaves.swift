@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A removed leader steps down exactly when the configuration without it is committed.
 ///

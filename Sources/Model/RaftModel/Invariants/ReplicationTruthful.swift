@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader sends its own entries and snapshot, from nextIndex on, and its own commit index.
 ///

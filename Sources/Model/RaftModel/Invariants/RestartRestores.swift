@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// After a restart a server has the term, the vote and the log that it had.
 ///

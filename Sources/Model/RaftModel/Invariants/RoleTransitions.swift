@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Only a candidate becomes leader, and a leader can only become follower.
 ///

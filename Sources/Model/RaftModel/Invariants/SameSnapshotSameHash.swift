@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Snapshots that end at the same index and term are equal.
 ///

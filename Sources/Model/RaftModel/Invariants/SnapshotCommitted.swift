@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A snapshot ends with a committed entry.
 ///

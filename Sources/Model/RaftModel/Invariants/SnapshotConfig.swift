@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A snapshot stores the configuration in effect at its last entry, and compaction preserves it.
 ///

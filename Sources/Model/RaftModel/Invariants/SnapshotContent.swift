@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A snapshot holds the state machine as it is after the last entry that it covers.
 ///

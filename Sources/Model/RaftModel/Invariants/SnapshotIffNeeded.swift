@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader sends a snapshot if it has discarded the next entry, and entries otherwise.
 ///

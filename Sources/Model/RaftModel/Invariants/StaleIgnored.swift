@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A message from an earlier term is rejected or ignored.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// State machines that have applied the same entries have the same hash.
 ///

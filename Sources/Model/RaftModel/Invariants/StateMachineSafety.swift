@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// No two servers ever apply or commit different entries at the same index.
 ///

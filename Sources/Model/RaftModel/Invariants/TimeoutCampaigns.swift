@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server that hears from no leader campaigns, after a pre-vote if PreVote is enabled.
 ///

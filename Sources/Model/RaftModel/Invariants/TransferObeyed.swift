@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server that its leader asks to campaign does so at once.
 ///

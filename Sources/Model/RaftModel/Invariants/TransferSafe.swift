@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader transfers leadership to one up-to-date voter at a time, and accepts no commands meanwhile.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A vote goes only to a candidate whose log is at least as up-to-date as the voter's.
 ///

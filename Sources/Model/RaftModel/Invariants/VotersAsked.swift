@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate requests a vote from every voter in its configuration.
 ///

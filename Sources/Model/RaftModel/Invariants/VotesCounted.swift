@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate counts its own vote and every vote granted to it in its term.
 ///

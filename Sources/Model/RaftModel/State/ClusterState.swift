@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// A state of a modelled cluster: its servers, the messages in flight, and the history variables.
 ///

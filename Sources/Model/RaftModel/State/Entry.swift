@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension ServerLog {
   /// One entry of a modelled log: its term, and a command or a configuration.

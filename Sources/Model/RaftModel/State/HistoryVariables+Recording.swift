@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension HistoryVariables {
   /// Records whether a server won an election, voted or committed entries in a step.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The past events that invariants need.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The members of a modelled cluster: voters, the outgoing voters of a joint configuration, and learners.
 ///

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// A message between two servers of a modelled cluster.
 ///

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// The log of a modelled server: the entries that follow its snapshot.
 ///

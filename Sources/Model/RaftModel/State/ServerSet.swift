@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// A set of servers of a modelled cluster, one bit each.
 @frozen

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 /// What one server of a modelled cluster holds, in the groups of Figure 2.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// One log index for each server of a cluster: `nextIndex[]` or `matchIndex[]` of Figure 2.
 package struct ServerTable: Sendable, BitwiseCopyable {

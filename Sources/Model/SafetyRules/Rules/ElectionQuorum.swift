@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Rule 3: a server leads a term only with the votes of a quorum in that term.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Rule 6: a leader commits an entry of its own term, once a quorum has stored it in that term.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Rule 4: a leader appends entries of its term, and a follower's log only moves toward its leader's.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Rule 5: a server commits only what a leader of its own or an earlier term has committed, or what rule 6 allows.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Rule 1: a server never lowers its term, and votes for one candidate in a term.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Rule 2: a server votes only for a candidate whose log is at least as up-to-date as its own.
 ///

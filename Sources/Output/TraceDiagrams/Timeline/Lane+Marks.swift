@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceFormat
 
 /// What a lane shows besides its bars, in the positions of a `TimelineClock`.
 extension Lane {

@@ -1,6 +1,6 @@
 package import RaftTraceChecker
 
-extension Rule {
+extension DiagnosisRule {
   /// One sentence without a full stop.
   package var summary: String { Self.words[name]?.summary ?? "" }
   /// What the rule concludes from which premises, and when its conclusion is only a guess.

@@ -8,7 +8,7 @@ package struct Derivation {
     package var text: String
     /// "observed", "inferred" or "guessed", or the warning that a fact supports.
     package var basis: String
-    package var rule: Rule?
+    package var rule: DiagnosisRule?
     /// Nil if a premise already names it.
     package var assumption: Assumption?
     /// Whether an earlier step shows the lines and the premises.

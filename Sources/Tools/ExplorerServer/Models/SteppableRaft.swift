@@ -217,7 +217,7 @@ struct SteppableRaft: SteppableModel {
     var events = [trace.events]
     for (action, after) in steps {
       trace.events = []
-      trace.record(Step(before: before, action: action, after: after))
+      trace.record(ModelStep(before: before, action: action, after: after))
       events.append(trace.events)
       before = after
     }

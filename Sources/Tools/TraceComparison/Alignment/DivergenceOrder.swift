@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Determines the causal order of the servers' divergences.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Pairs the servers of A with those of B.
 ///

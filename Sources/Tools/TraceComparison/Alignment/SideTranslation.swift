@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Maps one side's interned servers, configurations and names to numbers that both sides share.
 ///

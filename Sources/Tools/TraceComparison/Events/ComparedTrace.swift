@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// One side of a comparison: the events of each of its servers, kept in memory.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension EventName {
   /// The opposite decision on a vote request; a source that logs granted votes is assumed to log refused ones too.

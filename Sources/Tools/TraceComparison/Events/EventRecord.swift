@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// One event as a few machine words inside a `ServerHistory`.
 struct EventRecord {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The kind of an event without its values: its name and, for a message, the RPC type.
 struct EventShape: Hashable, Sendable {

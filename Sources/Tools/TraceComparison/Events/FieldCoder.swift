@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Encodes or decodes the fields of an event, so that one traversal serves both directions.
 protocol FieldCoder {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// All events of one server in one trace, in the order of its lines, in about a hundred bytes each.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A value of an event's field as one machine word.
 protocol WordCodable {

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// What is known of one server at some line; a value that the trace has not shown, or that may have changed since, is unknown.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A value of a field.
 package enum ComparedValue: Hashable, Sendable {

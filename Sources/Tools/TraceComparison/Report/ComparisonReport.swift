@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// How two traces compare.
 package struct ComparisonReport: Sendable {

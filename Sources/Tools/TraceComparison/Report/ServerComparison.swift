@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// How the events of one server compare.
 package struct ServerComparison: Sendable {

@@ -1,6 +1,6 @@
 import SafetyRules
 import Testing
-import TraceCore
+import TraceEvents
 
 @Suite("A rule gives the replay and the record of terms the same answer")
 struct EntryPointTests {

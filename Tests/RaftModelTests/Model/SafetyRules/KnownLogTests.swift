@@ -1,7 +1,7 @@
-import SafetyRules
 import RaftTraceTestSupport
+import SafetyRules
 import Testing
-import TraceCore
+import TraceEvents
 
 @Suite("A known log agrees with a plain array of terms")
 struct KnownLogTests {

@@ -1,6 +1,6 @@
 import SafetyRules
 import Testing
-import TraceCore
+import TraceEvents
 
 /// These conditions need tests of their own: the search on three servers finds no damage without them.
 @Suite("A later term does not support a commit")

@@ -1,6 +1,6 @@
 import SafetyRules
 import Testing
-import TraceCore
+import TraceEvents
 
 @Suite("Voters support a decision, may support it, or cannot")
 struct VotersTests {

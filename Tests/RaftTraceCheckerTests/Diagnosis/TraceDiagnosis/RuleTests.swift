@@ -304,7 +304,7 @@ import TraceFormat
   @Test func everyRuleHasAnExample() {
     // RequiredStep needs a recording of messages, which `ProgressTests` makes.
     let names = Self.examples.map { String($0.claim.prefix { $0 != " " }) } + ["RequiredStep"]
-    #expect(Set(names) == Set(Rule.all.map(\.name)))
+    #expect(Set(names) == Set(DiagnosisRule.all.map(\.name)))
   }
 
   @Test(.long, arguments: [90.0, -90, 7200, -18_000], 1...3)

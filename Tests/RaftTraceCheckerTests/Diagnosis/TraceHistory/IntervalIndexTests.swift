@@ -1,5 +1,5 @@
 import Testing
-import TraceCore
+import TraceEvents
 import TraceHistory
 
 @Suite struct IntervalIndexTests {

@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
-import TraceCore
+import TraceEvents
 import TraceFormat
 
 @Suite("Times and durations")

@@ -2,7 +2,6 @@ import RaftTraceTestSupport
 import Testing
 
 @testable import RaftTraceChecker
-@testable import TraceMinimization
 
 @Suite(
   "FizzBee's own counterexamples",

@@ -64,7 +64,7 @@ struct ChaoticRun {
       events = trace.events
     }
 
-    private static func record(_ step: Step, _ trace: inout BehaviorTrace, _ ends: inout [Int]) {
+    private static func record(_ step: ModelStep, _ trace: inout BehaviorTrace, _ ends: inout [Int]) {
       trace.record(step)
       ends.append(trace.events.count)
     }

@@ -5,8 +5,6 @@ import TraceFormat
 
 @testable import RaftExploration
 @testable import RaftTraceChecker
-@testable import TraceMinimization
-@testable import TraceProperties
 
 /// The explorer finds all states, the nearest first, and the same ones with any number of threads.
 @Suite struct ExplorerTests {

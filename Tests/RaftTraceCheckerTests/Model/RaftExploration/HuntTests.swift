@@ -5,7 +5,6 @@ import TraceFormat
 
 @testable import RaftExploration
 @testable import RaftTraceChecker
-@testable import TraceProperties
 
 /// A hunt finds what is wrong without being told where, the same with any number of threads, and reduces it.
 @Suite struct HuntTests {

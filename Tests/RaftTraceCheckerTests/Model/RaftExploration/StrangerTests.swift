@@ -5,8 +5,6 @@ import TraceFormat
 
 @testable import RaftExploration
 @testable import RaftTraceChecker
-@testable import TraceMinimization
-@testable import TraceProperties
 
 /// Wrong Rafts as a stranger writes them, none of them in the catalogue, are found by a hunt that is told nothing.
 @Suite struct StrangerTests {

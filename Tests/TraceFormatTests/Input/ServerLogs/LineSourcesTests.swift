@@ -1,7 +1,7 @@
 import Testing
 
 @testable import ServerLogs
-@testable import TraceCore
+@testable import TraceEvents
 @testable import TraceFormat
 
 @Suite struct LineSourcesTests {

@@ -1,11 +1,11 @@
 import RaftTraceChecker
 import Testing
-import TraceCore
+import TraceEvents
 import TraceIO
 
 @testable import TraceDiagrams
-@testable import TraceScenes
 @testable import TraceRendering
+@testable import TraceScenes
 
 @Suite("Timestamps that contradict their neighbours")
 struct StrayTimesTests {

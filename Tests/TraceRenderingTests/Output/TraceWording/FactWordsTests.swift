@@ -35,7 +35,7 @@ struct FactWordsTests {
   }
 
   @Test func everyRuleIsExplained() {
-    #expect(Rule.all.filter { $0.summary.isEmpty || $0.meaning.isEmpty }.map(\.name) == [])
+    #expect(DiagnosisRule.all.filter { $0.summary.isEmpty || $0.meaning.isEmpty }.map(\.name) == [])
   }
 
   @Test(arguments: WarningKind.all) func everyWarningIsExplained(_ kind: WarningKind) {

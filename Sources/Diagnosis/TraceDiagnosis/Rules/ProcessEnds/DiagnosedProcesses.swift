@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 // A server's processes as the history shows them, corrected by the claims of all rules. `AttemptReportTests` tests them.

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A moment that one server's line is evidence for; it may be earlier than the line's timestamp.
 package struct Sighting {

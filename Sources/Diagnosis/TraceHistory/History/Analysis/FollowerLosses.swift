@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// When followers lost their leaders, by their own lines.
 struct FollowerLosses {

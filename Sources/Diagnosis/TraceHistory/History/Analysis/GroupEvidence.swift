@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// Everything that the leaderships, the availability and the final state of a group are derived from.
 package final class GroupEvidence {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension HistoryAnalysis {
   /// Whether the events show one election, and nothing from which a rule could conclude a fault.

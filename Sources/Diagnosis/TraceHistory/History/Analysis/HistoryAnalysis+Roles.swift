@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// The roles that lines show of a server: its own, and those of the servers that follow it.
 extension HistoryAnalysis {

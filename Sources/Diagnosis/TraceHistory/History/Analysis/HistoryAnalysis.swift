@@ -3,8 +3,7 @@
 // Afterwards a `GroupRecord` joins the tracks, and `HistoryAnalysis` derives the history from it; start here.
 // It uses timestamps, so no verdict depends on it.
 
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// Builds the history of a group from what was kept of its servers' lines.
 ///

@@ -1,6 +1,5 @@
 package import LoggedErrors
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// What the logs show about the servers' processes, whichever of their groups a line is about.
 package struct HostEvidence {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Finds why a leadership ended, and between which moments the leader stopped serving.
 ///

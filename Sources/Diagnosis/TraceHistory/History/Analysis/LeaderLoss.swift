@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// The point at which a server lost its leader.
 struct LeaderLoss {

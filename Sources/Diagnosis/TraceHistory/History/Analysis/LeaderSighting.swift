@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A line that shows that a server led.
 ///

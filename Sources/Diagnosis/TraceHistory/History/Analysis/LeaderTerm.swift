@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A server's leadership of a term, as its own lines or those of its followers show it.
 package struct LeaderTerm {

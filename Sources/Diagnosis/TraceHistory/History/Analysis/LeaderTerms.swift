@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Joins the sightings of each leader and term into one leadership, and orders these.
 ///

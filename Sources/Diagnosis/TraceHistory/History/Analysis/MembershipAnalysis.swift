@@ -1,5 +1,4 @@
-package import TraceCore
-import TraceEvidence
+package import TraceEvents
 
 /// Finds who joined and left a group, and who had a vote at a time (Raft §6).
 ///

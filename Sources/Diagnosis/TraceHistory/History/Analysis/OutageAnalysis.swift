@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Measures the times without a leader (dissertation §9.2).
 ///

@@ -1,6 +1,5 @@
 import LoggedErrors
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// What servers report about their connections to each other, and what follows about a peer's process.
 ///

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Finds the problems that servers reported shortly before a leader was lost.
 ///

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Describes the sightings that belong to no leadership of the history, as at the beginning of an excerpt.
 ///

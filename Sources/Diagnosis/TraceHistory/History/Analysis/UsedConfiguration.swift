@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 
 /// A configuration with which a server took part in its group.
 package struct UsedConfiguration {

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// The rejections of one follower in one leadership, each of a prevLogIndex that is one lower than the last.
 ///

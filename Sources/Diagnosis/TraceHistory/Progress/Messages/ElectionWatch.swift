@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Finds a server that starts no election, that does not request or count its votes, or whose elections keep ending in a split vote.
 ///

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Finds a follower that rejects matching entries, does not commit, or times out although it hears from its leader.
 ///

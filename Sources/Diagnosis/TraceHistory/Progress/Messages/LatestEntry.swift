@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// How far a leader got with the last entry that its requests show.
 ///

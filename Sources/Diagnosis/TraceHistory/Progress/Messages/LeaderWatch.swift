@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Finds a leader that stops sending, does not bring a follower up to date, does not commit, or ignores a later term.
 ///

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Refines a missing step with the recorded messages of one group: which request or reply a server mishandles.
 ///

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Finds votes that a server refuses although Figure 2 grants them.
 ///

@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 
 /// Passes the lines of one server to the watches of its duties.
 struct WatchedServer {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// Whether a majority would accept a server's log in an election (Raft §5.4.1).

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// How many elections, pre-vote rounds and leaders the logs show.

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 import TraceHistory
 
 /// Terms that began in quick succession, as one server saw them.

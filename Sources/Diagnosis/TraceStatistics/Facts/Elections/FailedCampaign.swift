@@ -1,5 +1,5 @@
 import LoggedErrors
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// An election or a series of pre-vote rounds that a server did not win, and why.

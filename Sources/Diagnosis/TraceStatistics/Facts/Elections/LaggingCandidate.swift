@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// A candidate whose log stayed the same over several vote requests, while a voter's log grew.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// Several terms in which the longest log grew by at most one entry per term.

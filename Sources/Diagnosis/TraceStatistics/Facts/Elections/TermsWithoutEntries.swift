@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// Consecutive terms that have no known leader and left no entry in several logs.

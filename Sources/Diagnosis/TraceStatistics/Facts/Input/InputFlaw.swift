@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// A flaw of a file, or of one server's lines, that limits the answers.

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 import TraceHistory
 
 /// Leaders whose followers started an election soon after accepting them.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// How often the leader changed on one day.

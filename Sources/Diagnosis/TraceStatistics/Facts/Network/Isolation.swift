@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 import TraceHistory
 
 /// Consecutive campaigns of one server that got no reply.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// A server that reported the same problem about all its peers at once.

@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 import TraceHistory
 
 /// A leader that sent nothing for far longer than usual, and lost leadership soon after.

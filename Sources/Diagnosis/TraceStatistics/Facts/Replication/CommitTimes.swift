@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// How long entries took from a leader's log to their commit.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// How far a follower lagged behind the leader `server`, or that server's state machine behind its commit index.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceHistory
 
 /// A follower that kept rejecting entries, or a commit index or state machine that stalled, in any kind of source.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// A server with a loopback address in a cluster whose other addresses are not.

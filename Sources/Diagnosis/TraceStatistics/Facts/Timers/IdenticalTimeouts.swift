@@ -1,5 +1,4 @@
-package import TraceCore
-package import TraceEvidence
+package import TraceEvents
 import TraceHistory
 
 /// Servers whose consecutive elections all began after nearly the same time (Raft §5.2).

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// A disk write, stall or late heartbeat that took longer than the election timeout.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 import TraceHistory
 
 /// The median time between a leader's heartbeats, or from a server's vote requests to their replies.

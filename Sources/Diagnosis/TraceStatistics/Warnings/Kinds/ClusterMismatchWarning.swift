@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension WarningKind {
   /// Servers disagree on a cluster or server ID.

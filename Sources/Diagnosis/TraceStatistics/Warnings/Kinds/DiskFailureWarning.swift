@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension WarningKind {
   /// A disk write failed.

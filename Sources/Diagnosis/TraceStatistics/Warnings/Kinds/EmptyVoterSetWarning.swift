@@ -1,5 +1,4 @@
-import TraceCore
-import TraceEvidence
+import TraceEvents
 import TraceHistory
 
 extension WarningKind {

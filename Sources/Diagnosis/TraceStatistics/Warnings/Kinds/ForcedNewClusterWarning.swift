@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension WarningKind {
   /// An operator forced a new cluster.

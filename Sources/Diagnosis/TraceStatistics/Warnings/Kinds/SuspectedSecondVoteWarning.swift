@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension WarningKind {
   /// A server may have voted twice in one term.

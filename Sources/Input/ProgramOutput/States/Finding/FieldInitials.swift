@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Reads a state whose fields are named by their initials, as in `t=3 s=2 vf=1 ci=7`.

@@ -1,5 +1,5 @@
 import ServerLogs
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the states in a line: that of one server, or those of several in a list, by name or side by side.

@@ -1,5 +1,5 @@
 import ServerLogs
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the server and the role that stand before the fields of a state, as in `[Node 1] [LEADER] term=2 …`.

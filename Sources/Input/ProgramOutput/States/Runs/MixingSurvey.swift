@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the runs that may hold the states of another test, which ran at the same time or began without a mark.

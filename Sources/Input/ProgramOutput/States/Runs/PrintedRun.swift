@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// What the records of one run have shown, as far as that tells it from the next run.

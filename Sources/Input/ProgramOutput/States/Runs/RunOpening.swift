@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceReading
 
 /// Reads ahead from a server that starts, to see whether a new cluster starts with it.

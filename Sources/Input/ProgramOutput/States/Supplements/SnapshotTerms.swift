@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 import TraceReading
 

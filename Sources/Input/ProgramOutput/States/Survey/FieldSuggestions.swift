@@ -1,5 +1,5 @@
 import ServerLogs
-import TraceCore
+import TraceEvents
 import TraceIO
 import TraceReading
 

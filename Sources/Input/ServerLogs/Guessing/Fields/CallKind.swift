@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the type of message that an object of a printed record is, from its fields and the words of its line.

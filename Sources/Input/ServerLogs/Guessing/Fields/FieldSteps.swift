@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Reads the steps that a line's fields show: messages, appends and truncations, and the values that a rule has no slot for.

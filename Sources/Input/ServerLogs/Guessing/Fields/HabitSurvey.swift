@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Follows the steps of a sample, and finds the readings of `RecordHabits` that they contradict or confirm.
 struct HabitSurvey {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The request or the reply of an RPC that a line prints with the names of its fields, in any envelope.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Whether the indices in a program's records count from 0, which each kind of field may do by itself.
 struct RecordNumbering {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// What all messages that differ only in their values have in common; it is hashed once.

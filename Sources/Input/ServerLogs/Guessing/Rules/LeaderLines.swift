@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the lines that a guess would read as a leader's, in a log that a user's mapping reads.
 struct LeaderLines {

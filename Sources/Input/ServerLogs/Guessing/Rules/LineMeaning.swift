@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Proposes the rule for the lines of one shape, from their wording and the names of their fields.

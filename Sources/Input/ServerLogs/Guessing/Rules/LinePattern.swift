@@ -1,5 +1,5 @@
 package import MappingSyntax
-import TraceCore
+import TraceEvents
 package import TraceIO
 import TraceReading
 

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds the rule for a line: in a mapping with `lines: auto`, or else from the line's wording.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceReading
 
 /// Keeps the best `StepSample` of each kind in a log.

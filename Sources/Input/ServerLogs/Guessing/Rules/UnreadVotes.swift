@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceReading
 
 /// Watches the lines that print a vote and were not checked, for one that would be a second vote in a term.

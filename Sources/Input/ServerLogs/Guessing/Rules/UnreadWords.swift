@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Finds a sentence that repeats a checked one, but has signs or a reference in place of its term, role, vote or commit index.

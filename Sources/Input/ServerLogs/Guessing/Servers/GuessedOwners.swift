@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Decides to which server each line of an unknown log belongs, and turns the line's values into those of fields.

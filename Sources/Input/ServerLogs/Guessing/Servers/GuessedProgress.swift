@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Tells a server's new commits and applied entries from lines that repeat them.
 struct GuessedProgress {

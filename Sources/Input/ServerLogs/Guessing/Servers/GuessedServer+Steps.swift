@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Completes votes, messages and progress from a server's earlier lines, and withholds what those put in doubt.
 extension GuessedServer {

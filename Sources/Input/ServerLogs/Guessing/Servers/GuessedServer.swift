@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Tracks one server's role and term through lines that often show only one of them.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Watches the leaders in lines that name no server, for a sign that the log is of several servers.
 struct NamelessWins {

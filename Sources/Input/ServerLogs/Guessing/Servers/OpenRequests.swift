@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The requests that a server has received and not answered, which tell to whom a reply without a receiver goes.
 struct OpenRequests {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds where a log of all servers begins another run, if no tester says so.
 package struct RepeatedRuns {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A line of a program's own tester, such as `--- Trial 2 ---`, which may also begin a further phase of the same run.

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// Decides which program wrote each line of a file: by its unit or container, its section, or its format.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The formats of programs whose lines often stand between a server's, with nothing else to tell them apart.

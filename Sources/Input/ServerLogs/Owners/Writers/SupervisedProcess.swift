@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The successive processes of one program on one host, and what systemd and the kernel logged about their ends.

@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 
 /// What systemd or the kernel says about a process.
 ///

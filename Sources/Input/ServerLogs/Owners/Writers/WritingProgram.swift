@@ -1,5 +1,5 @@
 import LoggedErrors
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// One of the programs that write to a file, with the evidence that it is a server.

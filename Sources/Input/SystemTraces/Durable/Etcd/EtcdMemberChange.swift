@@ -1,5 +1,5 @@
 import ProtobufDecoding
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// A member that an entry of etcd's log adds or removes.

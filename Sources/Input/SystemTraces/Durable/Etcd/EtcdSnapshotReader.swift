@@ -1,6 +1,6 @@
 import ProtobufDecoding
 import SwiftProtobuf
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 package import TraceReading
 

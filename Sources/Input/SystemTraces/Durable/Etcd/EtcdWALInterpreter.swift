@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Converts one server's write-ahead log to events.
 struct EtcdWALInterpreter {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 import TraceIO
 
 /// The segments before and after one segment of etcd's write-ahead log, found by their names in its folder.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 package import TraceIO
 package import TraceReading
 

@@ -1,6 +1,6 @@
 import ProtobufDecoding
 import SwiftProtobuf
-import TraceCore
+import TraceEvents
 
 /// A decoded record of etcd's write-ahead log.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Lists the files below folders and inside archives, and keeps those archives ready for reading while it lives.
 package struct InputTree: Sendable {

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// The `//` and `/* */` comments that a person or an exporter has put above JSON, which has no syntax for them.
 enum LeadingComments {

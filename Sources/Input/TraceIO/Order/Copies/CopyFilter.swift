@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Recognizes, while a file of any length is read, the lines that repeat earlier ones of the same source or of another file.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the places at which one log goes back in time and repeats a run of its lines, as after a second download was appended.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the passages that were pasted from one file of an input into another.
 ///

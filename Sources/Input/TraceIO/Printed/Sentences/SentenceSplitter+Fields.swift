@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the field that begins at a place in a sentence.
 extension SentenceSplitter {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// Splits a line that spells its names out into fields and prose: `Node 2 is leader, voted for 2, commit index: 4`.
 ///

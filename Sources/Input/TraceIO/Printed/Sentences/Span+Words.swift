@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Finds the words of a name, and what links them to a value.
 extension Span<UInt8> {

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` ends a joint configuration once it is committed, by appending C_new.

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// The configuration that server `i` decides by: the latest in its log, committed or not.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension RaftRules {
   /// Pre-candidate `i` counts a granted pre-vote, and starts an election once it has a majority.

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Server `i` asks all voters whether they would vote for it, before it raises its term.

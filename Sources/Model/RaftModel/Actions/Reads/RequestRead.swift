@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` accepts a read and records its commit index; a majority must then confirm that it is leader.

@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` sends its snapshot to member `j`, whose next entry it has discarded.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension RaftRules {
   /// Server `i` campaigns at once because its leader asks it to, without a pre-vote.

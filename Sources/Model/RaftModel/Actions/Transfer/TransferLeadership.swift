@@ -1,4 +1,4 @@
-public import TraceCore
+public import TraceEvents
 
 extension RaftRules {
   /// Leader `i` tells voter `j`, whose log is as long as its own, to campaign at once; it takes no commands meanwhile.

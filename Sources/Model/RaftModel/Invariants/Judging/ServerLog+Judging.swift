@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension ServerLog {
   /// Whether the log holds this entry at an index.

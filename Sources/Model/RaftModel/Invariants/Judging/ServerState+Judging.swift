@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 extension ServerState {
   /// Whether the server won an election in the step; `before` is its state before the step.

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A summary of a step: its action, the fields that changed at the acting server, and the kinds of messages sent.
 ///

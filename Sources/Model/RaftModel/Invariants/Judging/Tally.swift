@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// Counts votes and acknowledgements from states and messages, independently of the rules under test.
 enum Tally {

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower commits up to its own last entry, which the request need not have shown to be the leader's.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader commits an entry of its term without hearing from anyone.
 ///

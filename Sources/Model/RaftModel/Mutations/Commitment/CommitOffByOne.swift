@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader commits an entry when a majority holds the one before it.
 ///

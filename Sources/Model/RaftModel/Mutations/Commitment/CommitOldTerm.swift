@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader commits an entry of an earlier term because a majority holds it.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower commits what it receives at once.
 ///

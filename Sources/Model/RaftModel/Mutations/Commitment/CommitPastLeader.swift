@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower commits one entry beyond its leader's commit index.
 ///

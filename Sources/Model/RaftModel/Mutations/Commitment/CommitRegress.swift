@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower adopts the commit index of every request, so a delayed request can lower it.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower adopts its leader's commit index even if its own log is shorter.
 ///

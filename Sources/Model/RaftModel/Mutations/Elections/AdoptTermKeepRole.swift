@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server that sees a higher term adopts it and goes on as candidate or leader.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate begins its next campaign with the votes of its previous one.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate counts answers instead of voters: a vote that arrives twice counts twice.
 ///

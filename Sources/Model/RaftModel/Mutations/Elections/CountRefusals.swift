@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate counts every answer as a vote, refusals too.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A candidate counts votes of its earlier campaigns.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate wins with one half of the votes of an even number of voters.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate or leader votes for another in its own term, as if its vote for itself did not count.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate wins with n / 2 votes, rounded down.
 ///

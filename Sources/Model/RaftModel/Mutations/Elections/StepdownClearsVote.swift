@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate or leader that becomes follower within its term forgets its vote.
 ///

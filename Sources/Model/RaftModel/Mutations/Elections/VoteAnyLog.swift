@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server votes without comparing logs.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server compares the lengths of logs, and not the terms of their last entries.
 ///

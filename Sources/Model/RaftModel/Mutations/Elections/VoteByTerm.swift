@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server compares the terms of the last entries, and not the lengths of the logs.
 ///

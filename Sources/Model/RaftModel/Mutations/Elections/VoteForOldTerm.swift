@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server grants its vote to a request from an earlier term.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server grants its vote even if it has already voted for another candidate in the term.
 ///

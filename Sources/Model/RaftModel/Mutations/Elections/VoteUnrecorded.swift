@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server grants its vote and does not note for whom.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader changes the configuration before it has committed an entry of its own term.
 ///

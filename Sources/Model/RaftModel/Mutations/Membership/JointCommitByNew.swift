@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader counts only the new voters when it commits in a joint configuration.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate counts only the old voters in a joint configuration.
 ///

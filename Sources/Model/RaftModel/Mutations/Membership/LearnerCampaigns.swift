@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A learner campaigns when it hears nothing from a leader.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader counts the acknowledgements of learners.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader ends the joint configuration before it is committed.
 ///

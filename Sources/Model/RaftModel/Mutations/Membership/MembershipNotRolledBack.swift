@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower goes on using a configuration whose entry was deleted from its log.
 ///

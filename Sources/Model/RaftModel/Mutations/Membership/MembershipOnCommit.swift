@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server uses a configuration only once it knows it to be committed.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader that is no longer a member counts itself when it commits.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader goes on leading after its removal is committed.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader begins a change while the last one is not committed.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A candidate counts the answers to its pre-vote as votes.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader serves a read before it has applied the entries up to the read index.
 ///

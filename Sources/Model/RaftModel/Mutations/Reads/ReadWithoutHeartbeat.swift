@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader answers a read without asking whether it still leads.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower accepts entries though its log ends before prevLogIndex, and acknowledges what it does not
 /// hold.

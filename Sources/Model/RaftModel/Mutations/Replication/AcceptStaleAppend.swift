@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server accepts entries of a leader whose term is over.
 ///

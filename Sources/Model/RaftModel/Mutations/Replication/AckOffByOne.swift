@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower acknowledges one entry more than it received.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower acknowledges its whole log, and not only what the request showed to be equal.
 ///

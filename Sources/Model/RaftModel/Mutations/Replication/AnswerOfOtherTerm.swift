@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A leader counts acknowledgements from its earlier terms.
 ///

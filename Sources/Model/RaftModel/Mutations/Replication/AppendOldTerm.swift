@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader marks a client's command with the term of the entry before it instead of its own.
 ///

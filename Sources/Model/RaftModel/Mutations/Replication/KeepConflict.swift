@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower keeps an entry that conflicts with a new one.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server that wins its election deletes the entries that it does not know to be committed.
 ///

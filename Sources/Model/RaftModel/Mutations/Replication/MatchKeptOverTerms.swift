@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A new leader keeps the matchIndex[] of its previous term as leader.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader adopts the matchIndex of every acknowledgement, so a delayed one can lower it.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A new leader begins as if every member held its log, the empty entry of its own term included.
 ///

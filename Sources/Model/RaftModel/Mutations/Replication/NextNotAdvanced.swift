@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader advances matchIndex after an acknowledgement, but not nextIndex.
 ///

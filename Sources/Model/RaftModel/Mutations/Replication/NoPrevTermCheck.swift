@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower looks only whether its log reaches prevLogIndex, and not at the term there.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader skips the entry at nextIndex and sends the later ones in its place.
 ///

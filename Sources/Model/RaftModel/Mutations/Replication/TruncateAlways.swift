@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A follower truncates its log after prevLogIndex even if no entry conflicts with the new ones.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A follower that refuses entries deletes its own from prevLogIndex on.
 ///

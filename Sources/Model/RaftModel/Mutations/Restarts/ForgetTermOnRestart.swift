@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server begins again in term 0 when it restarts.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server loses its log when it restarts, though it has acknowledged the entries.
 ///

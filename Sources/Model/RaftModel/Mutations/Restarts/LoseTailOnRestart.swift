@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server loses the last entry of its log when it restarts: it answered before the write was on disk.
 ///

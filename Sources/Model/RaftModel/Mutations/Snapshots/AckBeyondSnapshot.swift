@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server acknowledges its whole log when it has installed a snapshot.
 ///

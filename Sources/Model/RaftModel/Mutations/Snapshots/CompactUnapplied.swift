@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server compacts entries that it has not applied, nor knows to be committed.
 ///

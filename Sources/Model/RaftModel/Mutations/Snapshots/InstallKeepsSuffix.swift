@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server that installs a snapshot keeps the entries after it, although its log conflicts with it.
 ///

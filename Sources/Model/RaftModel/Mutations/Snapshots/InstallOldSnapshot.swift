@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server installs a snapshot that is older than what it has committed.
 ///

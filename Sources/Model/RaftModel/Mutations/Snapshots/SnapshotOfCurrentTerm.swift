@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A snapshot claims the server's term as that of its last entry.
 ///

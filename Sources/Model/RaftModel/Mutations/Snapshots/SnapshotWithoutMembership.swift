@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A snapshot copies the previous snapshot's configuration instead of the one in effect at its last entry.
 ///

@@ -1,4 +1,4 @@
-import TraceCore
+import TraceEvents
 
 /// A server obeys a TimeoutNow of a leader whose term is over.
 ///

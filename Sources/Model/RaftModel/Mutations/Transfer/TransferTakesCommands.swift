@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader accepts commands during a leadership transfer.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A leader transfers leadership to a server whose log is shorter than its own.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// A server votes for the target of a transfer without comparing logs.
 ///

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 extension TutorialModel {
   /// The trace of a run from the initial state.

@@ -1,4 +1,4 @@
-package import TraceCore
+package import TraceEvents
 
 /// The events that a run of the tutorial would have left, had its servers kept a trace.
 ///

@@ -51,7 +51,7 @@ enum ReportExplanations {
     paragraphs.append("The model's version of the step, which check does not run, is in \(step.sourceFile).")
     return Explanation(
       name: step.rawValue, sentence: step.sentence, paragraphs: paragraphs,
-      source: "Sources/Verdict/TraceReplay/Rules")
+      source: "Sources/RaftTraceChecker/Rules/Messages")
   }
 
   /// The cases of `Clash`, by name.

@@ -20,7 +20,7 @@ enum WarningExplanations {
   }
 
   private static var rules: [Explanation] {
-    Rule.all.map { rule in
+    DiagnosisRule.all.map { rule in
       Explanation(
         name: rule.name, sentence: rule.summary,
         paragraphs: [rule.meaning, "This is an inference of the diagnosis, which check --why names."],

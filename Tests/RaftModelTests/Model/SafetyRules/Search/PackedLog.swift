@@ -1,5 +1,5 @@
 import SafetyRules
-import TraceCore
+import TraceEvents
 
 /// A log of up to three entries, each of which is only its term.
 ///

@@ -1,5 +1,5 @@
 import SafetyRules
-import TraceCore
+import TraceEvents
 
 /// Asks the six rules about a step of the search, and adds no condition of its own.
 struct SearchJudge {

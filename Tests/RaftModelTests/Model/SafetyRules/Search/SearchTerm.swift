@@ -1,5 +1,5 @@
 import SafetyRules
-import TraceCore
+import TraceEvents
 
 /// What the search remembers of one term.
 struct SearchTerm {

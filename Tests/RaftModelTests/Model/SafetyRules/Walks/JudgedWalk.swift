@@ -1,7 +1,7 @@
 import RaftModel
-import SafetyRules
 import RaftTraceTestSupport
-import TraceCore
+import SafetyRules
+import TraceEvents
 
 /// A seeded run of a model with the answers of the six rules, up to the first contradicted step.
 struct JudgedWalk {

@@ -1,6 +1,6 @@
 import RaftModel
 import SafetyRules
-import TraceCore
+import TraceEvents
 
 /// What the servers of a model have shown so far, in the form that the six rules take.
 struct WalkHistory {

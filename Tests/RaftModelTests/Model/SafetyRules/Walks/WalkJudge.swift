@@ -1,6 +1,6 @@
 import RaftModel
 import SafetyRules
-import TraceCore
+import TraceEvents
 
 /// Asks the six rules about each step of a model.
 ///

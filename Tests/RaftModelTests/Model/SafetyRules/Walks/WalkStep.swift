@@ -1,5 +1,5 @@
 import RaftModel
-import TraceCore
+import TraceEvents
 
 /// A step of a model as two states of one server, without the action and its messages.
 struct WalkStep {
@@ -8,7 +8,7 @@ struct WalkStep {
   let after: ServerState
 
   /// Fails for the loss of a message, which no server sees.
-  init?(_ step: Step) {
+  init?(_ step: ModelStep) {
     guard let server = step.action.server else { return nil }
     self.server = server
     before = step.before[server]

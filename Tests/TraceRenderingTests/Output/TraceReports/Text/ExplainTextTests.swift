@@ -19,7 +19,7 @@ struct ExplainTextTests {
           • the term of the election
 
         Source
-        Sources/Verdict/TraceProperties/Facts/Properties/ElectionSafetyProperty.swift
+        Sources/RaftTraceChecker/Rules/Damage/Properties/ElectionSafetyProperty.swift
 
         """)
   }

@@ -1,16 +1,15 @@
 import Foundation
 import RaftModel
-import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-@testable import TraceCore
+@testable import RaftTraceChecker
 @testable import TraceDiagrams
-@testable import TraceScenes
+@testable import TraceEvents
 @testable import TraceRendering
-@testable import TraceReplay
 @testable import TraceReports
+@testable import TraceScenes
 @testable import TraceStatistics
 
 @Suite("explain knows every name that a command prints")

@@ -29,7 +29,7 @@ struct FirstScreenTests {
           all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
         Cause: n2 voted for both n1 and n3 in term 1.
-        Rule: A server casts at most one vote per term (Raft §5.2, Figure 2).
+        DiagnosisRule: A server casts at most one vote per term (Raft §5.2, Figure 2).
         Damage: A term has two leaders.
         Also violated: ElectionSafety, OneVotePerTerm
 
@@ -54,7 +54,7 @@ struct FirstScreenTests {
         > n2.log:131   n2 restarts in term 4 with no vote.
           n2.log:1140  n2 votes for n3 in term 4.
 
-        Rule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
+        DiagnosisRule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
         Also violated: VoteDurable
 
         Read 18,204 events from 3 files. They show elections, not replication.

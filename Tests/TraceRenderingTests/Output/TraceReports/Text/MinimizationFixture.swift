@@ -2,7 +2,6 @@ import RaftModel
 import TraceFormat
 
 @testable import RaftTraceChecker
-@testable import TraceMinimization
 @testable import TraceRendering
 @testable import TraceReports
 @testable import TraceWording

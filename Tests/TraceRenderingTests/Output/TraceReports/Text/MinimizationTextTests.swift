@@ -3,7 +3,6 @@ import Testing
 import TraceFormat
 
 @testable import RaftTraceChecker
-@testable import TraceMinimization
 @testable import TraceRendering
 @testable import TraceReports
 

@@ -33,7 +33,7 @@ struct OneCauseTests {
   private static let furtherStepCount = 30
 
   /// The bug's kept counterexamples, each continued at random.
-  private func runs(of bug: String) throws -> (model: RaftModel, runs: [[Step]]) {
+  private func runs(of bug: String) throws -> (model: RaftModel, runs: [[ModelStep]]) {
     let mutation = try #require(MutationCatalogue.all.first { $0.name == bug })
     let file = CounterexampleFile(try PackageFile.text("Tests/Goldens/Counterexamples/\(bug).txt"))
     let beginnings = try file.counterexamples.map { try Scenario($0.lines, in: mutation.model).steps }

@@ -1,11 +1,10 @@
-import RaftTraceChecker
 import RaftTraceTestSupport
 import Testing
-import TraceCore
+import TraceEvents
 import TraceFormat
 import TraceRendering
 
-@testable import TraceProperties
+@testable import RaftTraceChecker
 
 extension PropertyKind {
   fileprivate static let smallTermSteps = PropertyKind(

@@ -1,0 +1,30 @@
+extension BehaviorRecord {
+  /// Whether the specification may have defined a quorum in a way that the states do not show, so that only damage refutes it.
+  func mayHaveOwnQuorum(_ finding: BehaviorFinding) -> Bool {
+    guard writers(behind: finding).isEmpty else { return false }
+    let hasPairs = index.adoptions.keys.contains { index.configurations[$0]?.isJoint == true }
+    if !index.configurationEntries.isEmpty || hasPairs { return true }
+    guard let faulty = finding.faulty else { return false }
+    // The voters may be a constant that leaves out the idle servers.
+    let active = Set(index.changes.dropFirst().joined().map(\.id)).count
+    func isMajorityOfActive(_ tally: RuleFault.Tally) -> Bool {
+      tally.supporters.count > 1 && tally.supporters.count >= Quorum.majority(of: active)
+    }
+    switch faulty.fault {
+    case .fewVotes(let tally), .countsFewVotes(let tally): return isMajorityOfActive(tally)
+    case .fewCopies(_, let tally):
+      // Flexible quorums need only overlap those of elections.
+      let holders = tally.supporters.count
+      let election = index.election(of: finding.server, in: faulty.term, through: finding.step)
+      let electors = election.map { holders > 1 ? index.supporters(of: $0).count : awaitedVotes(in: $0) } ?? 0
+      return holders + electors > tally.voterCount || isMajorityOfActive(tally)
+    default: return false
+    }
+  }
+
+  /// The votes that a new leader is shown to have had: those it counted, or those of an atomic election.
+  private func awaitedVotes(in election: BehaviorIndex.Act) -> Int {
+    let counted = index[election]?.countedVotes ?? []
+    return Set(index.changes[election.step].map(\.id)).union(counted).count
+  }
+}

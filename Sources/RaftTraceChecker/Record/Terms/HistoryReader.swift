@@ -1,0 +1,293 @@
+import SafetyRules
+
+/// Turns the events of one server into its history, whether they are changes, states or messages.
+struct HistoryReader {
+  var history: RecordedHistory
+  /// A vote that states still show although its term has ended.
+  private var leftoverVote: ServerID?
+  /// The latest term in which the server is shown to lead.
+  private var ledTerm = Term.zero
+  private var acknowledged = LogPosition.zero
+  private var logs = LogReader()
+  /// Whether a restart may have lowered the term.
+  private var mayHaveLostTerm = false
+  private var isStopped = false
+  /// Whether a reader has already left out the votes that may be left over.
+  private let isFromPrints: Bool
+  private var mayBeAssumedStart = false
+
+  init(of server: ServerID, isFromPrints: Bool = false) {
+    history = RecordedHistory(of: server)
+    self.isFromPrints = isFromPrints
+  }
+
+  /// - Parameter context: nil if each event shows the whole state.
+  mutating func read(_ event: TraceEvent, _ context: EventContext?) {
+    if event.observation.isEmpty, case .messageReceived(let message) = event.kind,
+      let last = history.states.indices.last
+    {
+      return hear(message, event, in: history.states[last].term)
+    }
+    var state = history.states.last ?? RecordedState(position: event.position)
+    // A reader puts an assumed start on the line that made it assume one.
+    if mayBeAssumedStart, state.position == event.position { history.markStartAsAssumed() }
+    mayBeAssumedStart = false
+    state.begin(at: event.position)
+    if event.isStart { restart(&state, event) }
+    if event.summarizes != nil { resume(&state) }
+    let showsEarlierState = event.observation.moment == .before && !event.isStart
+    if showsEarlierState {
+      observe(event, &state)
+      logs.observe(event, nil, &state)
+      keep(&state)
+      state.begin(at: event.position)
+      state.followsOwnState = true
+    } else if let term = event.observation.currentTerm.value {
+      enter(term, &state)
+    }
+    apply(event, context, &state)
+    if !showsEarlierState { observe(event, &state) }
+    logs.follow(event, context, showsLog: !showsEarlierState, &state)
+    keep(&state)
+  }
+
+  private mutating func keep(_ state: inout RecordedState) {
+    if state.leads { ledTerm = state.term }
+    if state.log.reach > .zero { state.mayHideSnapshot = false }
+    if repeatsLatest(state) { return history.confirm(by: state) }
+    history.add(state)
+  }
+
+  private func repeatsLatest(_ state: RecordedState) -> Bool {
+    guard let latest = history.states.indices.last, state.hasValues(of: history.states[latest]) else {
+      return false
+    }
+    if state.followsVoteReply(history.states[latest]) { return false }
+    switch state.deed {
+    case .starts, .skips, .sendsAcknowledgement: return false
+    case .votes: return history.states[latest].deed == .votes
+    case .sendsVoteRequest: return state.log.last != nil || history.states[latest].quoted == state.quoted
+    default: return state.logBasis == .inferred || history.states[latest].logBasis != .inferred
+    }
+  }
+
+  private mutating func restart(_ state: inout RecordedState, _ event: TraceEvent) {
+    let showsNothing = event.observation.isEmpty
+    state.deed = event.isUnseen && showsNothing ? .skips : .starts
+    state.role = nil
+    state.show(vote: .unknown)
+    state.commitIndex = .zero
+    state.showsCommit = false
+    if state.deed == .skips { state.configuration = nil }
+    mayBeAssumedStart = state.deed == .starts && showsNothing && !isStopped
+    mayHaveLostTerm = true
+    isStopped = false
+    acknowledged = .zero
+  }
+
+  /// Only a bound on the term outlasts the steps that a summary stands for.
+  private mutating func resume(_ state: inout RecordedState) {
+    state = RecordedState(position: state.position, lastRank: state.rank, term: state.term)
+    state.isSummary = true
+    state.followsDropped = true
+    isStopped = false
+  }
+
+  private mutating func enter(_ term: Term, _ state: inout RecordedState) {
+    mayHaveLostTerm = false
+    guard term != state.term else { return }
+    if !isFromPrints { leftoverVote = state.votedFor ?? leftoverVote }
+    state.term = term
+    state.role = nil
+    state.hidesVote = false
+    state.showsCommit = false
+    state.show(vote: .unknown)
+  }
+
+  /// Enters a term that an action implies, and returns whether the server is then in that term.
+  @discardableResult
+  private mutating func reach(_ term: Term?, by event: TraceEvent, _ state: inout RecordedState) -> Bool {
+    guard let term else { return false }
+    if event.termAfter == nil, term > state.term || mayHaveLostTerm { enter(term, &state) }
+    return term == state.term
+  }
+
+  private mutating func observe(_ event: TraceEvent, _ state: inout RecordedState) {
+    if let term = event.observation.currentTerm.value {
+      enter(term, &state)
+      state.isTermExact = true
+      state.statesTerm = true
+    }
+    if let role = event.shownRole { state.assume(role) }
+    if let index = event.observation.commitIndex.value, state.deed != .commits {
+      state.commit(index)
+    } else if let index = event.withheld?.commitIndex.value {
+      state.commit(index)
+      state.isCommitWithheld = true
+    }
+    if let configuration = event.observation.configuration.value {
+      state.configuration = configuration
+      state.statesConfiguration = true
+    }
+    guard state.deed != .votes, state.deed != .sendsVote else { return }
+    if let vote = event.observation.votedFor.value {
+      let isOwn = vote == event.server && state.seeksOffice
+      if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
+      if event.name == .observed, !state.seeksOffice, state.statesTerm {
+        return state.withhold(vote, mayBeLeftover: true)
+      }
+    } else if let withheld = event.withheld, case .known(let vote) = withheld.votedFor {
+      return state.withhold(vote, mayBeLeftover: withheld.repeatsOldVote)
+    }
+    if event.name == .observed, !state.seeksOffice { state.hidesVote = true }
+  }
+
+  private mutating func cast(_ vote: ServerID?, _ state: inout RecordedState) {
+    state.show(vote: .known(vote))
+    leftoverVote = nil
+  }
+
+  private mutating func apply(_ event: TraceEvent, _ context: EventContext?, _ state: inout RecordedState) {
+    switch event.kind {
+    case .stop, .crash: isStopped = true
+    case .roleChanged(let role):
+      if role == .leader { state.deed = .wins }
+      if role == .leader, event.candidateTerm != nil { state.isTermExact = true }
+      // A campaign raises the term, which a line without it leaves open.
+      state.assume(role == .candidate && event.termAfter == nil ? nil : role)
+    case .voteDecided(let vote) where vote.isGranted && !vote.isPreVote:
+      guard grant(to: vote.candidate, in: vote.term.value ?? event.termAfter, event, &state) else { return }
+      state.deed = .votes
+      state.isTermExact = true
+      state.quoted = vote.lastLog.value
+    case .entriesAppended(let batch):
+      state.deed = .appends
+      if let term = batch.entries.last?.term.value, term > state.term { reach(term, by: event, &state) }
+    case .logTruncated: state.deed = .truncates
+    case .snapshotInstalled(let snapshot):
+      state.deed = .installs
+      if let term = snapshot.lastIncludedTerm.value, term > state.term { reach(term, by: event, &state) }
+    case .committed(let commit):
+      state.deed = .commits
+      state.commit(commit.index)
+      state.quoted = commit.entryTerm.value.map { LogPosition(term: $0, index: commit.index) }
+      if let term = commit.entryTerm.value, term > state.term { reach(term, by: event, &state) }
+    case .configurationProposed(let change), .configurationInUse(let change):
+      state.configuration = change.configuration
+    case .messageSent(let message) where message.body.isResponse:
+      answer(with: message, event, context, &state)
+    case .messageSent(let message): ask(message, event, &state)
+    case .messageReceived(let message): hear(message, event, in: state.term)
+    default: break
+    }
+  }
+
+  /// Returns whether the vote is one of the server's present term.
+  private mutating func grant(
+    to candidate: ServerID, in term: Term?, _ event: TraceEvent, _ state: inout RecordedState
+  ) -> Bool {
+    guard reach(term, by: event, &state) else {
+      history.add(.init(term: term ?? .zero, supporter: event.server, receiver: candidate))
+      return false
+    }
+    cast(candidate, &state)
+    return true
+  }
+
+  private mutating func ask(_ request: Message, _ event: TraceEvent, _ state: inout RecordedState) {
+    if case .requestVoteRequest(let body) = request.body {
+      guard reach(request.term.value, by: event, &state), state.role.mayEqual(.candidate) else {
+        return
+      }
+      state.deed = .sendsVoteRequest
+      state.role = .candidate
+      state.quoted = body.lastLog.value
+    } else if request.body.type == .appendEntriesRequest, reach(request.term.value, by: event, &state) {
+      guard event.shownRole == nil, state.leads || ledTerm != state.term else { return }
+      state.deed = .sendsAsLeader
+      state.assume(.leader)
+      if let index = request.body.commit, index > state.commitIndex { state.commitIndex = index }
+    }
+  }
+
+  private mutating func answer(
+    with reply: Message, _ event: TraceEvent, _ context: EventContext?, _ state: inout RecordedState
+  ) {
+    guard reply.body.isPositive == true, reply.body.type != .preVoteResponse,
+      let peer = reply.destination.value
+    else { return }
+    let request = context?.state.answered
+    let asked = request?.message.term.value
+    guard let term = reply.term.or(Observed(asked)).value.map({ max($0, asked ?? $0) }) else { return }
+    if reply.body.type == .requestVoteResponse {
+      let isNew = state.term != term || state.votedFor != peer
+      guard isNew, grant(to: peer, in: term, event, &state) else { return }
+      state.deed = .sendsVote
+      if case .requestVoteRequest(let body)? = request?.message.body { state.quoted = body.lastLog.value }
+      return
+    }
+    let isCurrent = reach(term, by: event, &state)
+    guard let index = reply.body.reachedIndex ?? request?.message.body.reachedIndex, index > .zero else {
+      return
+    }
+    let promise = LogPosition(term: term, index: index)
+    guard term != acknowledged.term || promise > acknowledged else { return }
+    acknowledged = promise
+    if isCurrent, state.log.end ?? .zero >= index, state.logBasis != .inferred { return }
+    state.deed = .sendsAcknowledgement
+    state.quoted = promise
+    guard !isCurrent, let request else { return }
+    let arrival = Witness(
+      position: request.value, server: event.server, statement: .received(request.message))
+    history.add(lateRequest: arrival, answeredAt: event.position)
+  }
+
+  private mutating func hear(_ reply: Message, _ event: TraceEvent, in ownTerm: Term) {
+    guard reply.body.isResponse, reply.body.isPositive == true else { return }
+    let index = reply.body.reachedIndex
+    guard index != nil || reply.body.type == .requestVoteResponse else { return }
+    history.add(
+      .init(term: reply.term.value ?? ownTerm, supporter: reply.source, receiver: event.server, index: index))
+  }
+}
+
+extension RecordedState {
+  /// Keeps the values, and drops what belongs to the previous line.
+  fileprivate mutating func begin(at line: SourcePosition) {
+    position = line
+    lastRank = line.rank
+    deed = .shows
+    quoted = nil
+    statesTerm = false
+    isTermExact = false
+    statesConfiguration = false
+    followsDropped = false
+    isSummary = false
+    isPinned = false
+    isEvidence = false
+    announcedRank = .max
+    followsOwnState = false
+    isCommitWithheld = false
+  }
+
+  fileprivate mutating func show(vote new: Observed<ServerID?>) {
+    vote = new
+    withheldVote = .unknown
+    mayBeLeftover = false
+  }
+
+  fileprivate mutating func withhold(_ printed: ServerID?, mayBeLeftover: Bool) {
+    withheldVote = .known(printed)
+    self.mayBeLeftover = mayBeLeftover
+  }
+
+  fileprivate mutating func assume(_ new: Role?) {
+    if new != role, deed != .commits { showsCommit = false }
+    role = new
+  }
+
+  fileprivate mutating func commit(_ index: LogIndex) {
+    commitIndex = index
+    showsCommit = true
+  }
+}

@@ -1,0 +1,97 @@
+/// All logs of one group as paths in a tree, with one branch for each term.
+///
+/// Raft §5.3 and Figure 3. Only the leader of a term creates entries of that term, and it begins where its log ended when it was
+/// elected. So an index and a term name a whole log. The tree needs no order between servers, and grows only with the terms.
+struct EntryTree {
+  private(set) var branches: [Term: Branch] = [:]
+  /// The lowest and the highest commit of each sort; they imply those in between.
+  private var commits: [Commit.Sort: (lowest: Commit, highest: Commit)] = [:]
+  var habits = RecordingHabits()
+  /// For each term, the write with the highest index that its leader has acknowledged to a client.
+  var answers: [Term: Cited<ClientOperation>] = [:]
+
+  subscript(term: Term) -> Branch {
+    get { branches[term] ?? Branch(term: term) }
+    _modify { yield &branches[term, default: Branch(term: term)] }
+  }
+
+  mutating func add(_ commit: Commit) {
+    func widen(_ extent: inout (lowest: Commit, highest: Commit)) {
+      if commit.index < extent.lowest.index { extent.lowest = commit }
+      if commit.index > extent.highest.index { extent.highest = commit }
+    }
+    widen(&commits[commit.sort, default: (commit, commit)])
+  }
+
+  /// In the order of their lines.
+  var allCommits: [Commit] {
+    let all = commits.values.flatMap {
+      $0.lowest.index == $0.highest.index ? [$0.highest] : [$0.lowest, $0.highest]
+    }
+    return all.sorted {
+      ($0.line.position, $0.index, $0.sort.mixed) < ($1.line.position, $1.index, $1.sort.mixed)
+    }
+  }
+}
+
+/// A line's evidence that the entries up to an index are committed.
+struct Commit {
+  /// What is known about the last of these entries.
+  enum Place: Hashable {
+    case unknown
+    /// It has this term.
+    case onBranch(Term)
+    /// It is in a log whose last entry has this term.
+    case belowEnd(Term)
+    /// It is in the log of this term's leader.
+    case inLeadersLog(Term)
+
+    /// The entry's own term is at most this.
+    var term: Term? {
+      switch self {
+      case .unknown: nil
+      case .onBranch(let term), .belowEnd(let term), .inLeadersLog(let term): term
+      }
+    }
+  }
+
+  /// What the bound rests on.
+  enum Basis: UInt64, CaseIterable {
+    /// The server still led, because no line says that it stepped down.
+    case office
+    /// A line at or after the commit shows the term.
+    case statedTerm
+    /// The server was still in the term that it showed last, which a follower can leave without a line.
+    case earlierTerm
+  }
+
+  struct Sort: MixedKey {
+    var place: Place
+    /// The commit happened in this term or an earlier one; nil until its server shows a term.
+    var bound: Term?
+    var basis = Basis.statedTerm
+
+    var mixed: UInt64 {
+      let kind: UInt64 =
+        switch place {
+        case .unknown: 0
+        case .onBranch: 1
+        case .belowEnd: 2
+        case .inLeadersLog: 3
+        }
+      let terms = (place.term?.rawValue ?? 0).mixed ^ (bound?.rawValue ?? .max)
+      return terms << 4 | kind << 2 | basis.rawValue
+    }
+  }
+
+  var index: LogIndex
+  var sort: Sort
+  var line: Witness
+  /// The line that shows the place, if `line` does not state it.
+  var origin: HeldEntry?
+  /// The line that shows the bound, if `line` does not.
+  var office: Witness?
+
+  /// The entry's term, if the server's own lines show it.
+  var ownTerm: Term? { if case .onBranch(let term) = sort.place { term } else { nil } }
+}

@@ -1,0 +1,37 @@
+/// Reports the lines that need a step which has no line.
+final class MissingSteps: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  @Writable private var implied: TrackedState
+  @Writable private var roleHistory: RoleHistory
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    _implied = Writable(wiring.state.implied)
+    _roleHistory = Writable(wiring.state.process.roleHistory)
+  }
+
+  /// Rejects a line that only a step without a line could explain.
+  ///
+  /// It forgets what that step may have changed, so that one gap is reported once.
+  func reject(_ shown: Statement, _ miss: NearMiss, lacking step: MissingStep, because causes: [Witness?]) {
+    if isComplete { return recorder.refute(shown, [miss], because: causes) }
+    var refutation = Refutation(of: event, shown, [miss], causes: causes.compactMap(\.self))
+    refutation.missingStep = step
+    implied.allowForUnloggedTerm()
+    implied.allowForUnloggedVote()
+    let isWhole = dialect.coverage == .whole
+    if isWhole { recorder.findings.hasRejectedWholeInput = true }
+    // No line is missing at a deviation, so the role is still known and can expose a later violation.
+    if isWhole, miss.isDeviation { return recorder.record(PendingRefutation(refutation: refutation)) }
+
+    implied.assume(nil)
+    roleHistory.election = nil
+    roleHistory.hasNeverLed = false
+    guard recorder.findings.lastRejected != event.position else { return }
+    recorder.findings.lastRejected = event.position
+    if isWhole { return recorder.record(PendingRefutation(refutation: refutation, isDirect: true)) }
+    recorder.findings.unexplained.add(refutation)
+  }
+}

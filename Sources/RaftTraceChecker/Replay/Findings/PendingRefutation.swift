@@ -1,0 +1,155 @@
+/// A line that breaks a rule of Raft, provided that its conditions hold when the trace ends.
+struct PendingRefutation {
+  /// What must also be true, which only later lines or those of other servers can show.
+  enum Condition {
+    /// The server's acknowledgement reached the leader, and so was on disk before the server restarted.
+    case acknowledgementDelivered(Term, LogIndex)
+    /// The server's vote reached this candidate.
+    case voteDelivered(Term, ServerID)
+    /// A vote or an acknowledgement of the server in this term was delivered.
+    case consentDelivered(Term)
+    /// No leader up to this term can have committed the index.
+    case neverCommitted(LogIndex, through: Term)
+    /// Responses of this type have lines, although the header does not say so.
+    case isRecorded(MessageType, assumesConfiguration: Bool)
+    /// The server in this slot has a line for each write.
+    case logsEveryWrite(slot: Int)
+    /// The trace cannot show it.
+    case inDoubt(DoubtedStep.Reason)
+
+    var awaitsDelivery: Bool {
+      switch self {
+      case .acknowledgementDelivered, .voteDelivered, .consentDelivered: true
+      default: false
+      }
+    }
+
+    /// Whether the delivery of a vote or an acknowledgement would meet it.
+    func isMet(by response: Message, in term: Term) -> Bool {
+      let isVote = response.body.type == .requestVoteResponse
+      return switch self {
+      case .acknowledgementDelivered(term, let index): !isVote && index <= response.body.reachedIndex ?? index
+      case .voteDelivered(term, let candidate): isVote && response.destination == .known(candidate)
+      case .consentDelivered(term): true
+      default: false
+      }
+    }
+  }
+
+  /// A backing that is no quorum by the lines so far; the finding is void if other lines make it one.
+  struct Shortfall {
+    let backing: Backing
+    let slot: Int
+    let dialect: SourceDialect
+    /// The end of a log that may hold a configuration which the server has not reported.
+    var lastLog: LogPosition?
+    /// The followers whose replies may have reported the entry, which only their own lines can show.
+    var possibleSupporters: [ServerID] = []
+    /// Whether the server may report the configuration that it used after the line.
+    var awaitsReports = true
+    /// Whether the finding only assumes that its server is no sole voter, who leads and commits without messages.
+    var rulesOutSolitude = false
+    /// Whether the configuration may have changed in a gap.
+    var followsGap = false
+  }
+
+  var refutation: Refutation
+  /// The same fault in the terms of the property that repeats the rule.
+  var contradiction: PropertyFinding?
+  /// Whether it rests on the state at its own line; such a finding explains the line better than one from bounds.
+  var isDirect = false
+  /// Whether it counts a quorum among declared voters, which a later line may contradict.
+  var countsDeclaredVoters = false
+  var input = 0
+  var shortfall: Shortfall?
+  var condition: Condition?
+
+  /// Adds the message on which the server probably acted.
+  func triggered(by message: Witness?) -> PendingRefutation {
+    var finding = self
+    finding.refutation.add(trigger: message)
+    return finding
+  }
+
+  /// Where lines may be missing, a delivery may be that of a later response.
+  var withoutDelivery: PendingRefutation {
+    condition?.awaitsDelivery == true ? provided(.inDoubt(.undeliveredResponse)) : self
+  }
+
+  func provided(_ condition: Condition?) -> PendingRefutation {
+    var finding = self
+    finding.condition = condition
+    return finding
+  }
+
+  /// - Parameter witnesses: the proof, if it is not that of the refutation.
+  func violating(_ clash: Clash, witnesses: [Witness?] = []) -> PendingRefutation {
+    var finding = self
+    finding.contradiction = PropertyFinding(
+      group: refutation.group, clash: clash, witnesses: witnesses.compactMap(\.self),
+      blamed: refutation.position)
+    return finding
+  }
+}
+
+extension PendingRefutation: SampledFinding {
+  var sort: FindingSort {
+    let traits = "\(condition != nil && shortfall == nil) \(contradiction != nil) \(input)"
+    return FindingSort(
+      rules: refutation.nearMisses.map(\.rule.name) + [traits], group: refutation.group,
+      servers: [refutation.server] + refutation.distinctServers)
+  }
+
+  var unlistedCount: Int {
+    get { refutation.unlistedCount }
+    set { refutation.unlistedCount = newValue }
+  }
+}
+
+/// What a rule has found for the property that repeats it.
+package struct PropertyFinding: SampledFinding {
+  package let group: GroupID
+  package let clash: Clash
+  package var witnesses: [Witness]
+  package var blamed: SourcePosition?
+  /// Whether it holds only if a trace that says nothing about its completeness omits no line.
+  package var restsOnWriting = false
+  /// Whether only earlier lines show that the server still leads.
+  package var assumesOffice = false
+  package var excuse: PossibleExcuse?
+  /// Why it is no proof.
+  package var doubt: DoubtedStep.Reason?
+  package var unlistedCount = 0
+
+  package var sort: FindingSort {
+    let name = Mirror(reflecting: clash).children.first?.label ?? ""
+    let endsInStart = witnesses.last?.statement.isStart == true
+    return FindingSort(
+      rules: [name, "\(endsInStart) \(restsOnWriting) \(assumesOffice)"], group: group,
+      servers: clash.distinctServers + witnesses.map(\.server).uniqued)
+  }
+}
+
+extension PropertyFinding {
+  package init(_ clash: Clash, in group: GroupID, _ evidence: [Witness], blaming step: Witness) {
+    self.init(group: group, clash: clash, witnesses: evidence + [step], blamed: step.position)
+  }
+}
+
+/// A line that breaks a rule unless something happened that the trace cannot show.
+package struct DoubtedStep: Sendable {
+  /// Each says what would decide, as a phrase that follows "no event shows".
+  package enum Reason: String, Sendable {
+    /// A crash may have come between the line of a response and its write.
+    case undeliveredResponse = "whether its earlier reply had left the server before a restart"
+    case unrecordedConfiguration = "the server's configuration at that line, or declare showsMessages"
+    case configurationInGap = "the server's configuration after the gap"
+    case unrecordedChange = "every change of a log or a commit index, and declare isComplete"
+    case unrecordedApply = "every apply, append and snapshot, and declare isComplete"
+    case unrecordedSnapshot = "each snapshot that a server installs, and declare isComplete"
+    case unrecordedRestart = "each start of a server, and declare isComplete"
+  }
+
+  package let step: Refutation
+  package let reason: Reason
+}

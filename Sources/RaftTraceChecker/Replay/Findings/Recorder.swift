@@ -1,0 +1,156 @@
+/// Counts the tests of the rules, and keeps what they find.
+///
+/// `refute` rejects a line by the state at that line. `record` keeps a finding from bounds, whose conditions later lines may
+/// decide. `violate` reports only to a property.
+final class Recorder: EventReader {
+  let current: CurrentEvent
+  private let configurations: Configurations
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly @Indirect private var following: Following
+  @ReadOnly private var campaigns: RecentCampaigns
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly private var handling: Handling
+  @ReadOnly @Indirect private var inputs: RecentInputs
+  @ReadOnly private var group: GroupTerms
+  @Writable private var quorumRecord: QuorumRecord
+  @Writable var findings: ReplayFindings
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    configurations = wiring.configurations
+    _recording = ReadOnly(wiring.state.server.recording)
+    _following = ReadOnly(wiring.state.server.following)
+    _campaigns = ReadOnly(wiring.state.server.campaigns)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _handling = ReadOnly(wiring.state.process.handling)
+    _inputs = ReadOnly(wiring.state.process.inputs)
+    _group = ReadOnly(wiring.state.group.record)
+    _quorumRecord = Writable(wiring.state.quorumRecord)
+    _findings = Writable(wiring.state.findings)
+  }
+
+  /// Counts a tested requirement.
+  func tested() { findings.result.facts += 1 }
+
+  /// Counts a tested requirement, also for the property that repeats it.
+  func tested(_ rule: RuleTable) {
+    tested()
+    credit(rule)
+  }
+
+  /// Counts a test only for the property.
+  func credit(_ rule: RuleTable, restsOnWriting: Bool = false) {
+    if restsOnWriting {
+      findings.writtenTestCounts[rule.number] += 1
+    } else {
+      findings.testCounts[rule.number] += 1
+    }
+  }
+
+  func note(_ reason: UnusedEvidence.Reason) { findings.result.unusedEvidence.note(reason, at: event) }
+
+  func finding(_ shown: Statement, _ miss: NearMiss, because causes: [Witness?] = []) -> PendingRefutation {
+    var lines: [Witness] = []
+    for case let cause? in causes where !lines.contains(where: { $0.position == cause.position }) {
+      lines.append(cause)
+    }
+    return PendingRefutation(refutation: Refutation(of: event, shown, [miss], causes: lines))
+  }
+
+  /// Rejects the line by the state at that line; a harmless failure is a deviation.
+  func refute(_ shown: Statement, _ miss: NearMiss?, because causes: Witness?...) {
+    refute(shown, miss.map { [$0] } ?? [], because: causes)
+  }
+
+  func refute(_ shown: Statement, _ misses: [NearMiss], because causes: [Witness?]) {
+    for miss in misses {
+      let refutation = Refutation(of: event, shown, [miss], causes: causes.compactMap(\.self).uniqued)
+      record(PendingRefutation(refutation: refutation, isDirect: true))
+    }
+  }
+
+  /// Reports to a property what its lines prove without a rejected step.
+  func violate(
+    _ clash: Clash, _ witnesses: Witness?..., blaming line: SourcePosition? = nil,
+    restsOnWriting: Bool = false
+  ) {
+    findings.contradictions.add(
+      PropertyFinding(
+        group: event.group, clash: clash, witnesses: witnesses.compactMap(\.self),
+        blamed: line ?? event.position, restsOnWriting: restsOnWriting))
+  }
+
+  /// Keeps a finding which assumes that its server got each entry and commit index by a message or from a quorum.
+  func recordUnlessAlone(_ found: PendingRefutation, in term: Term) {
+    let hasHeardPeer = inputs.last != nil || following.term > .zero
+    guard hasHeardPeer || event.message != nil || !configurations.possible.isEmpty else { return }
+    var finding = found
+    finding.shortfall = PendingRefutation.Shortfall(
+      backing: configurations.backing(.leadership, in: term, by: []), slot: slot, dialect: dialect,
+      lastLog: QuorumRecord.anyLog(before: term), rulesOutSolitude: true)
+    record(finding)
+  }
+
+  func record(_ found: PendingRefutation) {
+    var finding = found
+    finding.input = input
+    let countsQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(finding.refutation.firstRule)
+    finding.countsDeclaredVoters =
+      configurations.declared != nil && (countsQuorum || finding.shortfall != nil)
+    if !isComplete { finding.refutation.nearMisses[0].dialectParameter = nil }
+    if case let miss = finding.refutation.nearMisses[0], miss.isDeviation {
+      return findings.deviations.add(miss, at: event) { finding.refutation }
+    }
+    let judge = FindingJudge(group: group, quorums: quorumRecord)
+    switch judge.testCondition(of: finding) {
+    case .void: return
+    // In an ordered input, no later line can take the proof back.
+    case .proven(let proven) where dialect.isOrdered: finding = proven
+    case .doubted where dialect.isOrdered && findings.sample.isFull(for: finding.sort): return
+    default: if !recording.showsEachPromise(dialect) { finding = finding.withoutDelivery }
+    }
+    if findings.sample.isFull(for: finding.sort) { removeVoidFindings(of: finding.sort, judge) }
+    guard findings.sample.add(finding), let shortfall = finding.shortfall, shortfall.awaitsReports
+    else {
+      return
+    }
+    let lastSent = campaigns.find(shortfall.backing.term).flatMap {
+      campaigns[$0].sent.values.max()
+    }
+    quorumRecord.awaitReports(
+      after: event, in: shortfall.backing.term, slot: slot, lastSent: lastSent ?? .zero,
+      awaitsApplication: dialect.configurationUse == .onApply && shortfall.backing.decision != .leadership)
+  }
+
+  /// Makes room for a finding, unless an earlier one of its sort already found none.
+  private func removeVoidFindings(of sort: FindingSort, _ judge: FindingJudge) {
+    guard !findings.sample.hasUnlisted(sort) else { return }
+    let void = findings.sample.findings.filter {
+      if $0.sort == sort, case .void = judge.outcome(of: $0) { true } else { false }
+    }
+    let lines = Set(void.map(\.refutation.position))
+    findings.sample.remove { lines.contains($0.refutation.position) && $0.sort == sort }
+    for line in lines where !findings.hasFinding(at: line) {
+      quorumRecord.forgetReports(after: line)
+    }
+  }
+
+  /// Takes back this server's findings that the line has explained.
+  func withdrawFindings(where isExplained: (PendingRefutation) -> Bool) {
+    findings.sample.remove {
+      $0.refutation.server == event.server && $0.refutation.group == event.group && isExplained($0)
+    }
+  }
+
+  /// Keeps a finding that rests on those values; it is a proof only if the trace is declared complete.
+  func recordAsWritten(_ found: PendingRefutation) {
+    if isComplete { tested(found.refutation.firstRule) }
+    record(found.provided(isComplete ? nil : .inDoubt(.unrecordedChange)))
+  }
+
+  /// Rejects a message for contradicting its sender's state.
+  func refuteSent(_ miss: NearMiss) {
+    let request = event.message?.body.isResponse == true ? handling.receipt : nil
+    refute(sentStatement, miss, because: lastLines.role, request, lastLines.log)
+  }
+}

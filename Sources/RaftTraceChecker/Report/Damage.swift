@@ -1,0 +1,43 @@
+/// A failure of what Raft guarantees; every other finding is a departure from a rule.
+package enum Damage: String, CaseIterable, Sendable {
+  case twoLeaders
+  case differentEntries
+  case differentStates
+  case lostEntry
+  case wrongResult
+
+  /// Nil if a violation of the property need not be damage.
+  package init?(_ property: PropertyKind) {
+    switch property {
+    case .electionSafety: self = .twoLeaders
+    case .stateMachineSafety: self = .differentEntries
+    case .stateHashAgrees: self = .differentStates
+    case .leaderCompleteness, .committedNeverOverwritten, .ackedSurvives: self = .lostEntry
+    case .linearizability: self = .wrongResult
+    default: return nil
+    }
+  }
+
+  package init?(_ rule: ReplayRule) {
+    switch rule.entry {
+    case .committedNotTruncated: self = .lostEntry
+    case .commandIsApplied: self = .differentStates
+    default: return nil
+    }
+  }
+
+  package init?(_ violation: Violation) {
+    let isLoss = if case .durableEntriesLost = violation.clash { true } else { false }
+    guard let damage = isLoss ? .lostEntry : Damage(violation.kind) else { return nil }
+    self = damage
+  }
+}
+
+extension CheckReport {
+  /// The kinds of damage that the trace proves.
+  package var damage: [Damage] {
+    let rules = (conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.rule)
+    let shown = violations.compactMap { Damage($0) } + rules.compactMap { Damage($0) }
+    return Damage.allCases.filter(shown.contains)
+  }
+}

@@ -1,0 +1,15 @@
+/// What the whole trace shows about which servers the names denote.
+struct ServerNames {
+  let symbols: TraceSymbols
+  let nameless: NamelessServers
+
+  /// The missing evidence if lines contradict each other but may come from two clusters.
+  static let clusterNeed = "whether conflicting lines belong to the same cluster"
+
+  /// Whether a violation names a server that shared its name with another, so that its lines cannot be attributed.
+  func isAmbiguous(_ violation: Violation) -> Bool {
+    var servers = violation.witnesses.map(\.server)
+    if case .twoLeaders(let a, let b, _) = violation.clash { servers += [a, b] }
+    return servers.contains(where: symbols.isDoubtful)
+  }
+}

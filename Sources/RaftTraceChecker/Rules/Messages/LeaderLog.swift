@@ -1,0 +1,207 @@
+import SafetyRules
+
+/// A leader's log: only a leader creates entries, it only appends, and it sends what it holds.
+///
+/// Raft §5.3, Figure 2 (Leaders) and Figure 3. `LeadersEntries` judges each change of a leader's log.
+final class LeaderLog: EventReader {
+  private static let recentRequestMaximum = 4096
+
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let elections: Elections
+  private let leaderCommits: LeaderCommits
+  private let offers: Offers
+  private let possibleEntries: PossibleEntries
+  private let progress: Progress
+  private let promising: Promising
+  @ReadOnly private var carried: CarriedState
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var promises: Promises
+  @ReadOnly @Indirect private var previousState: Cited<Observation>?
+  @ReadOnly @Indirect private var sentTerms: OutdatedTerms.Sender
+  @ReadOnly @Indirect private var ownLog: ShownLog
+  @ReadOnly private var commitState: CommitState
+  @Writable @Indirect private var offered: OfferedEntries
+  @Writable private var campaigns: RecentCampaigns
+  @Writable @Indirect private var commitBounds: CommitBounds
+  @Writable private var group: GroupTerms
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    elections = wiring.elections
+    leaderCommits = wiring.leaderCommits
+    offers = wiring.offers
+    possibleEntries = wiring.possibleEntries
+    progress = wiring.progress
+    promising = wiring.promising
+    _carried = ReadOnly(wiring.state.carried)
+    _implied = ReadOnly(wiring.state.implied)
+    _promises = ReadOnly(wiring.state.server.promises)
+    _previousState = ReadOnly(wiring.state.process.previousState)
+    _sentTerms = ReadOnly(wiring.state.process.sentTerms)
+    _ownLog = ReadOnly(wiring.state.process.ownLog)
+    _commitState = ReadOnly(wiring.state.process.commitState)
+    _offered = Writable(wiring.state.server.offered)
+    _campaigns = Writable(wiring.state.server.campaigns)
+    _commitBounds = Writable(wiring.state.server.commitBounds)
+    _group = Writable(wiring.state.group.record)
+  }
+
+  /// The failed requirement if a server that does not lead creates an entry.
+  static func missOfNonLeader(_ role: Role?) -> NearMiss {
+    NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: role.map { .role($0) })
+  }
+
+  static func missOfRemoval(expected: ReplayValue?, found: ReplayValue?) -> NearMiss {
+    NearMiss(of: .leaderKeepsLog, expected: expected, found: found)
+  }
+
+  static func missOfNewEntry(_ entryTerm: Term?, in term: Term?) -> NearMiss? {
+    guard let entryTerm, let term, LeadersEntries.judge(creatingEntryOf: entryTerm, in: term) == .contradicted
+    else { return nil }
+    return NearMiss(of: .entryOfCurrentTerm, expected: .term(term), found: .term(entryTerm))
+  }
+
+  /// Compares a leader's state with its previous one, whatever steps lie between them.
+  func missSincePreviousState(_ last: LogPosition, _ term: Term) -> NearMiss? {
+    guard let previous = previousState?.value, previous.currentTerm == .known(term),
+      previous.role.value?.isActive == true, let before = previous.lastLog.value
+    else { return nil }
+    if LeadersEntries.judge(leadersEnd: state.lastHeldIndex ?? before.index, after: before.index)
+      == .contradicted
+    {
+      return Self.missOfRemoval(expected: .position(before), found: .position(last))
+    }
+    let hasGrown = last.index > before.index && previous.lastHeldIndex == before.index
+    return hasGrown && last.term < term ? Self.missOfNewEntry(last.term, in: term) : nil
+  }
+
+  /// Compares a request with its sender's state at that step.
+  func checkAgainstOwnLog(_ request: AppendEntriesRequest, _ message: Message) {
+    if let commit = commitState.index, let sent = request.leaderCommit.value, sent > commit {
+      return recorder.refuteSent(
+        NearMiss(of: .leaderCommitIsOwn, expected: .index(commit), found: .index(sent)))
+    }
+    guard let miss = missOfSentEntries(request) else { return progress.checkHeartbeat(request, message) }
+    recorder.refuteSent(miss)
+  }
+
+  private func missOfSentEntries(_ request: AppendEntriesRequest) -> NearMiss? {
+    guard let previous = request.prevLogIndex.value else { return nil }
+    if let miss = missOfSent(LogEntry(index: previous, term: request.prevLogTerm)) { return miss }
+    var expected = previous.next
+    for entry in request.entries.entries where request.entries.isWhole {
+      if entry.index != expected { return missOfSent(.index(entry.index), holding: .index(expected)) }
+      if let miss = missOfSent(entry) { return miss }
+      expected = expected.next
+    }
+    guard let reach = request.reach, let last = ownLog.last, reach > last else { return nil }
+    return missOfSent(.index(reach), holding: .index(last))
+  }
+
+  private func missOfSent(_ entry: LogEntry) -> NearMiss? {
+    let sent: ReplayValue = entry.position.value.map { .position($0) } ?? .index(entry.index)
+    if ownLog.contains(entry.term.value, at: entry.index) == false {
+      let own =
+        ownLog.position(at: entry.index)
+        ?? ownLog.neighbour(contradicting: entry.term.value, at: entry.index)
+      return missOfSent(sent, holding: own.map { .position($0) } ?? ownLog.last.map { .index($0) })
+    }
+    guard entry.payload.isKnown, case let own = carried.log.shown[entry.index] else { return nil }
+    return own.term == entry.term && !own.payload.agrees(with: entry.payload)
+      ? missOfSent(sent, holding: nil) : nil
+  }
+
+  private func missOfSent(_ sent: ReplayValue, holding own: ReplayValue?) -> NearMiss {
+    NearMiss(of: .entriesSentAreOwn, expected: own, found: sent)
+  }
+
+  /// Compares a leader's request with its other messages.
+  func replicate(_ message: Message, to peer: ServerID, _ k: Int) {
+    let term = campaigns[k].term
+    // A server whose state shows that it does not lead is reported for that.
+    if implied.term == term, implied.role.isKnownToDiffer(from: .leader), campaigns[k].leads == nil {
+      return
+    }
+    elections.lead(k, sentStatement)
+    let request = message.body.append
+    noteSent((request.map(\.reach) ?? message.body.commit) ?? LogIndex(.max), to: peer, k)
+    // A server that has heard of a later leader may have read its log after that.
+    if let request, sentTerms.leaderTerm <= term { checkEntries(request, message, k) }
+    if isCorrected { checkEntryOfLaterTerm(k) }
+    // The entries of a term that this process has won did not exist when it started.
+    if campaigns[k].request != nil, campaigns[k].isWhole,
+      let own = request?.entries.entries.first(where: { $0.term == .known(term) })
+    {
+      commitBounds.firstNewIndex = min(commitBounds.firstNewIndex, own.index)
+    }
+    // A leader that was elected again may have read the index in its latest term.
+    guard let commit = writtenMessage?.body.commit, commit > campaigns[k].checkedCommit else {
+      return
+    }
+    leaderCommits.checkCommitSoFar(commit, campaigns.latestLeadership(since: k), sentStatement)
+  }
+
+  /// A leader sends only entries that it was elected with, and after them only entries of its own term.
+  private func checkEntries(_ request: AppendEntriesRequest, _ message: Message, _ k: Int) {
+    let term = campaigns[k].term
+    offers.noteNewEntries(of: request)
+    let entries = request.entries.entries
+    // It is enough to check the last entry of an earlier term and the first entry of the leader's own term.
+    let previous = request.prevLog.value
+    let older =
+      entries.last { $0.term.value.isKnownBelow(term) }?.position.value
+      ?? previous.flatMap { $0.term < term && $0.term > .zero ? $0 : nil }
+    let own = previous?.term == term ? previous : entries.first { $0.term == .known(term) }?.position.value
+    if older != nil || own != nil { recorder.tested() }
+    if older != nil, older == campaigns[k].lastLog { campaigns[k].confirmsLastLog = true }
+    let elected = campaigns[k].confirmsLastLog ? campaigns[k].lastLog : nil
+    var miss: NearMiss?
+    if let older, !possibleEntries.mayHold(older) {
+      miss = missOfSent(.position(older), holding: nil)
+    } else if let own, let last = campaigns[k].lastOlder ?? elected, own.index <= last.index {
+      // A wrong prevLogTerm does not show that the log has changed.
+      if own == previous {
+        miss = missOfSent(.position(own), holding: .position(last))
+      } else if LeadersEntries.judge(leadersEnd: own.index.previous, after: last.index) == .contradicted {
+        miss = Self.missOfRemoval(expected: .position(last), found: .position(own))
+      }
+    }
+    if let miss, !campaigns[k].hasWrongEntry {
+      recorder.recordUnlessAlone(
+        recorder.finding(sentStatement, miss, because: [campaigns[k].request]), in: term)
+      campaigns[k].hasWrongEntry = true
+    }
+    offered.add(message)
+    guard let last = entries.last?.position.value, last != promises.held?.position,
+      campaigns[k].isWhole
+    else { return }
+    promising.hold(
+      Promises.Entry(
+        term: term, index: last.index, entryTerm: last.term, witness: event.witness(sentStatement),
+        kind: .sent))
+  }
+
+  /// In whichever term a request was built, its sender has got each entry from a leader or created it as one.
+  private func checkEntryOfLaterTerm(_ k: Int) {
+    let term = campaigns[k].term
+    guard let last = writtenMessage?.body.append?.entries.entries.last?.position.value, last.term > term,
+      !possibleEntries.mayHold(last), !campaigns[k].hasWrongEntry
+    else { return }
+    let miss = missOfSent(.position(last), holding: nil)
+    recorder.recordUnlessAlone(recorder.finding(sentStatement, miss), in: term)
+    campaigns[k].hasWrongEntry = true
+  }
+
+  private func noteSent(_ reach: LogIndex, to peer: ServerID, _ k: Int) {
+    let term = campaigns[k].term
+    campaigns[k].sent[peer] = max(campaigns[k].sent[peer] ?? .zero, reach)
+    group[term].sentIndex = max(group[term].sentIndex, reach)
+    guard let rpc = event.rpc else { return }
+    if campaigns[k].requests.count == Self.recentRequestMaximum { campaigns[k].requests = [:] }
+    let call = Campaign.Call(peer: peer, rpc: rpc)
+    let earlier = campaigns[k].requests[call]?.reach ?? .zero
+    campaigns[k].requests[call] = (max(earlier, reach), event.position)
+  }
+}

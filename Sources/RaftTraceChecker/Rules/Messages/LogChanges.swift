@@ -1,0 +1,180 @@
+import SafetyRules
+
+/// Changes of a log: a follower stores what its leader sends, and removes entries only if they conflict.
+///
+/// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 3 and 4).
+final class LogChanges: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let knownCommits: KnownCommits
+  private let missingSteps: MissingSteps
+  private let roles: Roles
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly private var commitState: CommitState
+  @Writable private var promises: Promises
+  @Writable private var logHistory: LogHistory
+  @Writable private var handling: Handling
+  @Writable @Indirect private var ownLog: ShownLog
+  @Writable @Indirect private var truncation: Cited<LogIndex>?
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    knownCommits = wiring.knownCommits
+    missingSteps = wiring.missingSteps
+    roles = wiring.roles
+    _implied = ReadOnly(wiring.state.implied)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _commitState = ReadOnly(wiring.state.process.commitState)
+    _promises = Writable(wiring.state.server.promises)
+    _logHistory = Writable(wiring.state.server.logHistory)
+    _handling = Writable(wiring.state.process.handling)
+    _ownLog = Writable(wiring.state.process.ownLog)
+    _truncation = Writable(wiring.state.process.truncation)
+  }
+
+  func append(_ batch: EntryBatch) {
+    logHistory.hasOwnLines = true
+    if batch.entries.last?.index ?? LogIndex(.max) >= promises.held?.index ?? .zero {
+      truncation = nil
+    }
+    guard followsEachStep else { return }
+    guard let first = batch.entries.first, batch.isWhole else {
+      if implied.role == .leader, let count = batch.count.value, let last = ownLog.last {
+        ownLog.append(UInt64(clamping: count), of: implied.term, after: last)
+      } else if implied.role == .leader || !isAfter || state.lastHeldIndex == nil {
+        ownLog.forget(after: ownLog.last ?? commitState.floor)
+      }
+      return
+    }
+    let end = first.index.adding(UInt64(batch.entries.count - 1))
+    refuteChange(.appended(first), misses(of: batch, from: first.index, to: end), because: lastLines.role)
+    for entry in batch.entries { ownLog.append(1, of: entry.term.value, after: entry.index.previous) }
+    if handling.pending?.mayEnd(at: end) == true { handling.pending?.advance(to: end) }
+  }
+
+  private func misses(of batch: EntryBatch, from first: LogIndex, to end: LogIndex) -> [NearMiss] {
+    guard let role = implied.role, implied.term != nil, let last = ownLog.last else { return [] }
+    recorder.tested()
+    var expected = min(first, last.next)
+    for entry in batch.entries {
+      guard entry.index == expected else {
+        return [NearMiss(of: .entriesContiguous, expected: .index(expected), found: .index(entry.index))]
+      }
+      expected = expected.next
+    }
+    let miss: NearMiss?
+    if role == .leader {
+      if first <= last, LeadersEntries.removalByLeader == .contradicted {
+        return [LeaderLog.missOfRemoval(expected: .index(last.next), found: .index(first))]
+      }
+      miss =
+        batch.entries.lazy.compactMap { [self] in LeaderLog.missOfNewEntry($0.term.value, in: implied.term) }
+        .first
+    } else if handling.hasUnknownEffect || !dialect.showsMessages {
+      miss = nil
+    } else if let pending = handling.pending, pending.mayEnd(at: end) {
+      if first <= last, !pending.mayTruncate(from: first) {
+        return [Self.missOfConflict(.index(last.next), first)]
+      }
+      miss = batch.entries.lazy.compactMap { [self] in missOfAccepted($0, pending) }.first
+    } else {
+      return missesOfUnrequested(end, after: last, removes: false)
+    }
+    return miss.map { [$0] } ?? []
+  }
+
+  /// A stored entry is the one that the request brought.
+  func missOfAccepted(_ entry: LogEntry, _ pending: PendingAppend) -> NearMiss? {
+    if let sent = pending.accepted.knownTerm(at: entry.index), let term = entry.term.value, sent != term {
+      return Self.missOfStored(.term(term), sent: .term(sent))
+    }
+    let sent = handling.cause?.value.body.append?.entry(at: entry.index)
+    return sent?.payload.agrees(with: entry.payload) == false
+      ? Self.missOfStored(.index(entry.index), sent: nil) : nil
+  }
+
+  static func missOfStored(_ stored: ReplayValue?, sent: ReplayValue?) -> NearMiss {
+    NearMiss(of: .logAfterAccept, expected: sent, found: stored)
+  }
+
+  static func missOfUnsent(_ stored: ReplayValue, expected: ReplayValue? = nil) -> NearMiss {
+    NearMiss(of: .entriesWereSent, expected: expected, found: stored)
+  }
+
+  static func missOfConflict(_ expected: ReplayValue?, _ found: LogIndex) -> NearMiss {
+    NearMiss(of: .truncateOnlyOnConflict, expected: expected, found: .index(found))
+  }
+
+  /// The requirements that a follower fails whose log ends where the last message cannot have brought it.
+  func missesOfUnrequested(_ end: LogIndex, after last: LogIndex, removes: Bool) -> [NearMiss] {
+    let removal = Self.missOfConflict(.index(last), end)
+    guard let pending = handling.pending else {
+      return [
+        removes ? removal : Self.missOfUnsent(.index(end), expected: .index(last)),
+        LeaderLog.missOfNonLeader(implied.role),
+      ]
+    }
+    if pending.isAcceptable == false {
+      let own: ReplayValue = ownLog.position(at: pending.previous).map { .position($0) } ?? .index(last)
+      return [NearMiss(lacking: pending.previousEntry, found: own)]
+    }
+    return [removes ? removal : Self.missOfStored(.index(end), sent: .index(max(pending.reach, last)))]
+  }
+
+  func truncate(from index: LogIndex) {
+    truncation = Cited(index, by: event)
+    let isRollback = rollsBack && index > commitState.floor
+    if followsEachStep || roles.roleBeforeEffects != nil { recorder.tested() }
+    let isLeaders = roles.roleBeforeEffects == .leader
+    if !isRollback, isLeaders, LeadersEntries.removalByLeader == .contradicted {
+      let miss = LeaderLog.missOfRemoval(
+        expected: ownLog.last.map { .index($0) }, found: followsEachStep ? .index(index.previous) : nil)
+      missingSteps.reject(
+        .truncated(from: index), miss, lacking: MissingStep(.becomeFollower),
+        because: [lastLines.role, handling.receipt])
+    } else if !isRollback, !isLeaders, followsEachStep, let miss = missOfTruncation(from: index) {
+      refuteChange(.truncated(from: index), [miss], because: knownCommits.line)
+    }
+    guard followsEachStep else { return }
+    if handling.pending?.mayTruncate(from: index) == true {
+      handling.pending?.advance(to: index.previous)
+    } else if has(.rollsBackAtStepDown) {
+      handling.pending?.rollBack(to: index.previous)
+    }
+    ownLog.setEnd(index.previous)
+  }
+
+  private func missOfTruncation(from index: LogIndex) -> NearMiss? {
+    if index <= commitState.floor {
+      return NearMiss(of: .committedNotTruncated, expected: .index(commitState.floor), found: .index(index))
+    }
+    guard implied.role != nil, implied.term != nil, !handling.hasUnknownEffect else { return nil }
+    guard dialect.showsMessages else { return nil }
+    guard let pending = handling.pending else { return Self.missOfConflict(nil, index) }
+    if pending.mayTruncate(from: index) || has(.handlesInSteps) && pending.mayTruncateTail(from: index) {
+      return nil
+    }
+    let conflict: ReplayValue? = if case .at(let first) = pending.conflict { .index(first) } else { nil }
+    return Self.missOfConflict(conflict, index).harmless(if: pending.refutesEntries(from: index, in: ownLog))
+  }
+
+  /// Rejects a change of the log, which then keeps to no bound.
+  func refuteChange(_ shown: Statement, _ misses: [NearMiss], because cause: @autoclosure () -> Witness?) {
+    guard let first = misses.first else { return }
+    recorder.refute(shown, misses, because: [handling.receipt, lastLines.log, cause()])
+    guard !first.isDeviation else { return }
+    logHistory.isWrong = true
+    promises.forgetEntries()
+  }
+}
+
+extension AppendEntriesRequest {
+  /// The entry that the request brings at an index, where it is shown.
+  func entry(at index: LogIndex) -> LogEntry? {
+    let place = entries.entries.partitioningIndex { $0.index >= index }
+    return place < entries.entries.count && entries.entries[place].index == index
+      ? entries.entries[place] : nil
+  }
+}

@@ -1,0 +1,308 @@
+/// A leader changes the membership one step at a time, after the previous change and an entry of its term are committed.
+///
+/// Raft §6 · dissertation §4.1, §4.3. A change that affects only learners changes no quorum.
+final class MembershipChanges: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let configurations: Configurations
+  private let elections: Elections
+  private let knownCommits: KnownCommits
+  private let leaderCommits: LeaderCommits
+  private let ledTerms: LedTerms
+  private let membershipInUse: MembershipInUse
+  private let transitions: Transitions
+  @ReadOnly private var carried: CarriedState
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly @Indirect private var commitBounds: CommitBounds
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly @Indirect private var previousState: Cited<Observation>?
+  @ReadOnly @Indirect private var inputs: RecentInputs
+  @ReadOnly @Indirect private var ownLog: ShownLog
+  @Writable private var recording: ServerRecording
+  @Writable private var campaigns: RecentCampaigns
+  @Writable @Indirect private var openChanges: OpenChanges
+  @Writable private var quorumRecord: QuorumRecord
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    configurations = wiring.configurations
+    elections = wiring.elections
+    knownCommits = wiring.knownCommits
+    leaderCommits = wiring.leaderCommits
+    ledTerms = wiring.ledTerms
+    membershipInUse = wiring.membershipInUse
+    transitions = wiring.transitions
+    _carried = ReadOnly(wiring.state.carried)
+    _implied = ReadOnly(wiring.state.implied)
+    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _previousState = ReadOnly(wiring.state.process.previousState)
+    _inputs = ReadOnly(wiring.state.process.inputs)
+    _ownLog = ReadOnly(wiring.state.process.ownLog)
+    _recording = Writable(wiring.state.server.recording)
+    _campaigns = Writable(wiring.state.server.campaigns)
+    _openChanges = Writable(wiring.state.process.openChanges)
+    _quorumRecord = Writable(wiring.state.quorumRecord)
+  }
+
+  /// Passes a line to the record of configurations, and counts the quorums again if the configuration has changed.
+  func followMembership() {
+    if !recording.hasEveryMessage { checkAgainstOwnChange() }
+    guard recording.showsEachPromise(dialect) else { return }
+    let shown = QuorumRecord.Report(event)
+    let isNew =
+      shown.map { $0.kind == .proposal || !configurations.possible.contains($0.configuration) } ?? false
+    let led = isNew && !event.isStart ? ledTerms.leadership : nil
+    if let shown, shown.kind == .proposal, configurations.showsChangesInLog { checkAtStep(shown) }
+    if let shown, let led {
+      noteChange(shown, led)
+    } else if let shown, shown.kind == .proposal, recording.hasEveryMessage {
+      noteChangeOfUnknownTerm(shown)
+    }
+    if shown?.kind == .state || shown?.kind == .inUse { recording.mayHaveUnseenConfiguration = false }
+    let term = led.map { campaigns[$0].term }
+    guard let report = quorumRecord.consider(event, slot: slot, dialect: dialect, ledTerm: term),
+      recording.hasEveryMessage, !event.isStart, let k = ledTerms.latestCampaign
+    else { return }
+    leaderCommits.countAcknowledgements(k)
+    guard report.kind != .proposal else { return }
+    elections.countVotes(k)
+    guard report.skipsSteps else { return }
+    leaderCommits.countAcknowledgements(k, under: [])
+    campaigns[k].winningConfigurations = campaigns[k].winningConfigurations ?? []
+  }
+
+  private func missOfLeap(from replaced: [ConfigurationID], to new: ConfigurationID) -> NearMiss? {
+    guard let latest = replaced.last, !replaced.contains(where: { symbols[$0].isOneStep(to: symbols[new]) })
+    else { return nil }
+    return NearMiss(of: .changeIsOneStep, expected: .configuration(latest), found: .configuration(new))
+  }
+
+  private func missOfEarlyChange(after index: LogIndex) -> NearMiss {
+    NearMiss(
+      of: .changeWaitsForCommit, expected: .index(index),
+      found: (knownCommits.atEvent ?? state.commitIndex.value ?? knownCommits.written).map { .index($0) })
+  }
+
+  /// Nil if the change goes through a joint configuration, which needs no commit in the leader's term.
+  private func missOfOwnCommit(
+    from old: [Configuration], to new: Configuration, in term: Term, found: Term? = nil
+  ) -> NearMiss? {
+    guard !new.isJoint, !old.contains(where: { $0.isJoint || $0.hasVoters(of: new) }) else { return nil }
+    return NearMiss(of: .changeNeedsOwnCommit, expected: .term(term), found: found.map { .term($0) })
+  }
+
+  /// Compares a proposal with its server's state at that step.
+  private func checkAtStep(_ report: QuorumRecord.Report) {
+    defer { transitions.use(report.configuration) }
+    guard report.index != nil, let term = implied.term, let used = implied.configuration,
+      let role = implied.role
+    else { return }
+    recorder.tested()
+    let old = symbols[used]
+    let new = symbols[report.configuration]
+    var misses = [
+      role == .leader ? missOfLeap(from: [used], to: report.configuration) : LeaderLog.missOfNonLeader(role)
+    ]
+    if role == .leader, let commit = knownCommits.atEvent {
+      let open = configurations.logged.filter { $0.isCertain && $0.entry.index ?? .zero > commit }.map(
+        \.entry)
+      let ofVoters = open.last(where: \.changesVoters)
+      if let index = (ofVoters ?? open.last)?.index {
+        misses.append(missOfEarlyChange(after: index).harmless(if: ofVoters == nil || old.hasVoters(of: new)))
+      }
+      if let committed = ownLog.position(at: commit)?.term,
+        !RaftCondition.isOfCurrentTerm(entryTerm: committed, currentTerm: term)
+      {
+        misses.append(missOfOwnCommit(from: [old], to: new, in: term, found: committed))
+      }
+    }
+    recorder.refute(
+      .configurationIs(report.configuration), misses.compactMap(\.self),
+      because: [lastLines.role, knownCommits.line])
+  }
+
+  /// Compares a proposal with the leader's previous one, in a trace whose lines need not show the whole state.
+  private func checkAgainstOwnChange() {
+    guard event.name == .configurationProposed,
+      dialect.isReadAsWritten || knownCommits.showsOnlyChanges && configurations.showsChangesInLog,
+      let report = QuorumRecord.Report(event)
+    else { return }
+    guard let k = carried.ledTerm(at: event).flatMap({ campaigns.findOrAdd($0) }) else { return }
+    let old = campaigns[k].lastChange?.configuration ?? implied.lastConfiguration?.value
+    campaigns[k].lastChange = change(report)
+    guard let old, !symbols[old].hasVoters(of: symbols[report.configuration]) else { return }
+    let previous = campaigns[k].lastChangeOfVoters
+    campaigns[k].lastChangeOfVoters = change(report)
+    guard isAfter, let index = previous?.index,
+      (state.commitIndex.value ?? knownCommits.written).isKnownBelow(index)
+    else { return }
+    let found = recorder.finding(
+      .configurationIs(report.configuration), missOfEarlyChange(after: index), because: [previous?.witness])
+    state.commitIndex.isKnown ? recorder.record(found) : recorder.recordAsWritten(found)
+  }
+
+  private func change(_ report: QuorumRecord.Report) -> OpenChanges.Change {
+    .init(
+      configuration: report.configuration, index: report.index,
+      witness: event.witness(.configurationIs(report.configuration)))
+  }
+
+  private func noteChangeOfUnknownTerm(_ report: QuorumRecord.Report) {
+    for k in campaigns.all.indices { campaigns[k].lastChange = nil }
+    openChanges.proposal = nil
+    let new = symbols[report.configuration]
+    let previous = openChanges.soleChange.take()
+    if configurations.ofServer.isAlone {
+      // A sole voter commits at once, so only the change after its next voter can be too early.
+      if !Quorum.isReached(in: new, by: { $0 == event.server }) {
+        openChanges.soleChange = change(report)
+      }
+    } else if let previous, let index = previous.index, inputs.last == nil {
+      // No message has reached this process, so it cannot have committed that change.
+      guard !symbols[previous.configuration].hasVoters(of: new) else {
+        return openChanges.soleChange = previous
+      }
+      recorder.record(
+        recorder.finding(
+          .configurationIs(report.configuration), missOfEarlyChange(after: index), because: [previous.witness]
+        ))
+    } else {
+      recorder.note(.unknownChangeTerm)
+    }
+  }
+
+  private func noteChange(_ report: QuorumRecord.Report, _ k: Int) {
+    guard recording.hasEveryMessage else {
+      if report.kind == .proposal { campaigns[k].lastChange = change(report) }
+      return
+    }
+    if let change = openChanges.soleChange.take(), campaigns[k].request == nil {
+      campaigns[k].lastChange = change
+      campaigns[k].lastChangeOfVoters = change
+    }
+    let open = openChanges.proposal
+    let isKnown = open?.change.configuration == report.configuration && open?.term == campaigns[k].term
+    if report.kind == .proposal {
+      if !isKnown { openChanges.proposal = proposal(report, k) }
+      openChanges.proposal?.change.index = report.index
+      confirmProposal(k)
+    } else if !isKnown {
+      openChanges.proposal = dialect.configurationUse == .onAppend ? proposal(report, k) : nil
+      campaigns[k].lastChange = nil
+    }
+  }
+
+  /// The configurations that a leader's change may replace; empty if they are unknown.
+  private func replacedConfigurations(_ campaign: Campaign) -> [ConfigurationID] {
+    if let own = campaign.lastChange { return [own.configuration] }
+    let isReported =
+      configurations.ofServer.isAnnounced || configurations.ofServer.confirmedTerm == campaign.term
+    let isDerived = campaign.lastLog.map { $0.term == .zero || configurations.hasReadEarlierChanges } ?? false
+    let isKnown = (isReported || isDerived) && campaign.isWhole && !recording.mayHaveUnseenConfiguration
+    return isKnown ? configurations.possible : []
+  }
+
+  private func proposal(_ report: QuorumRecord.Report, _ k: Int) -> OpenChanges.Proposal {
+    let campaign = campaigns[k]
+    let replaced = replacedConfigurations(campaign)
+    if replaced.isEmpty, report.kind == .proposal, !recording.showsEachState {
+      recorder.note(.unknownConfiguration)
+    }
+    let old = replaced.map { symbols[$0] }
+    let new = symbols[report.configuration]
+    let shown = Statement.configurationIs(report.configuration)
+    var proposal = OpenChanges.Proposal(
+      term: campaign.term, change: change(report),
+      changesVoters: !old.isEmpty && !old.contains { $0.hasVoters(of: new) })
+    guard proposal.changesVoters else { return proposal }
+    func require(
+      _ index: LogIndex, _ miss: NearMiss, because cause: Witness?,
+      provided condition: PendingRefutation.Condition? = nil
+    ) {
+      let holders = campaign.holders(of: index)
+      let stated = holders.filter(campaign.acknowledgements.contains).map {
+        $0.acknowledgement(to: event.server)
+      }
+      var found = recorder.finding(shown, miss, because: [cause] + stated).provided(condition)
+      if index > max(campaign.committable, configurations.ofServer.soleCommit), campaign.counts(index) {
+        found.shortfall = configurations.shortfall(
+          of: configurations.backing(.commit(index), in: campaign.term, by: holders), k)
+        found.shortfall?.awaitsReports = false
+      }
+      proposal.preconditions.append((index, found))
+    }
+    if let previous = campaign.lastChangeOfVoters, let index = previous.index {
+      require(index, missOfEarlyChange(after: index), because: previous.witness)
+    }
+    if let miss = missOfLeap(from: replaced, to: report.configuration) {
+      proposal.leap = [recorder.finding(shown, miss, because: [configurations.ofServer.line])]
+    }
+    guard dialect.configurationUse == .onAppend, let last = campaign.lastLog else { return proposal }
+    if let miss = missOfOwnCommit(from: old, to: new, in: campaign.term) {
+      require(last.index.next, miss, because: campaign.request)
+    }
+    // The joint configuration with which a leader was elected must be committed too.
+    if campaign.lastChangeOfVoters == nil,
+      let joint = configurations.ofGroup.entries.last(where: { $0.isCertain(inLogEndingWith: last) }),
+      replaced == [joint.configuration], old[0].isJoint, let index = joint.index,
+      index > max(commitBounds.learned, knownCommits.asLeader),
+      !recording.followsGap
+    {
+      require(
+        index, missOfEarlyChange(after: index), because: configurations.line,
+        provided: .neverCommitted(index, through: campaign.term.previous))
+    }
+    return proposal
+  }
+
+  /// Takes in that the leader has appended its new configuration.
+  private func confirmProposal(_ k: Int) {
+    guard let proposal = openChanges.proposal, !proposal.isConfirmed else { return }
+    openChanges.proposal?.isConfirmed = true
+    campaigns[k].lastChange = proposal.change
+    guard proposal.changesVoters else { return }
+    campaigns[k].lastChangeOfVoters = proposal.change
+    recorder.tested()
+    if proposal.change.index == nil { noteUnknownIndex(of: proposal) }
+    for leap in proposal.leap { recorder.record(leap) }
+    guard let unmet = proposal.preconditions.first(where: { $0.finding.shortfall != nil }) else { return }
+    openChanges.proposal?.preconditions = []
+    recorder.record(unmet.finding)
+  }
+
+  private func noteUnknownIndex(of proposal: OpenChanges.Proposal) {
+    recorder.findings.result.unusedEvidence.note(
+      .unknownChangeIndex, server: event.server, at: proposal.change.witness.position)
+  }
+
+  /// Compares a leader's latest change with the state that follows it.
+  func checkShownMembership(_ term: Term) {
+    if !configurations.ofGroup.entries.isEmpty { membershipInUse.checkRemovedConfiguration(term) }
+    guard let proposal = openChanges.proposal else { return }
+    defer { openChanges.proposal = nil }
+    guard proposal.term == term, state.role == .known(.leader), let commit = state.commitIndex.value,
+      let k = campaigns.find(term)
+    else { return }
+    if !proposal.isConfirmed {
+      guard ledTerms.wasShownLeading(term) else { return }
+      let keepsCommit = previousState?.value.commitIndex == state.commitIndex
+      let isOnlyNewEntry = keepsCommit && previousState?.value.lastHeldIndex?.next == state.lastHeldIndex
+      guard let index = proposal.change.index ?? (isOnlyNewEntry ? state.lastHeldIndex : nil) else {
+        return proposal.changesVoters ? noteUnknownIndex(of: proposal) : ()
+      }
+      guard index > commit, index > campaigns[k].lastLog?.index ?? .zero else { return }
+      openChanges.proposal?.change.index = index
+      // A commit in between may have completed a change that no line shows.
+      if !keepsCommit { openChanges.proposal?.leap = [] }
+      confirmProposal(k)
+    }
+    guard var unmet = openChanges.proposal?.preconditions.first(where: { $0.index > commit })?.finding
+    else { return }
+    if event.position != unmet.refutation.position {
+      unmet.refutation.causes.append(event.witness(.commitIs(commit)))
+    }
+    recorder.record(unmet)
+  }
+}

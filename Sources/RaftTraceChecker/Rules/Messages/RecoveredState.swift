@@ -1,0 +1,219 @@
+import SafetyRules
+
+/// A server keeps what it has promised or stored, also across a restart.
+///
+/// Raft §5.3 and Figure 2 (persistent state) · dissertation §3.8.
+final class RecoveredState: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let adoptions: Adoptions
+  private let knownPromises: KnownPromises
+  private let promisedEntries: PromisedEntries
+  @ReadOnly private var carried: CarriedState
+  @ReadOnly private var implied: TrackedState
+  @ReadOnly private var lastLines: LastLines
+  @ReadOnly private var previousStep: PreviousStep
+  @ReadOnly private var handling: Handling
+  @ReadOnly @Indirect private var inputs: RecentInputs
+  @ReadOnly @Indirect private var ownLog: ShownLog
+  @ReadOnly private var commitState: CommitState
+  @Writable private var recording: ServerRecording
+  @Writable private var promises: Promises
+  @Writable private var enteredTerm: EnteredTerm?
+  @Writable private var group: GroupTerms
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    adoptions = wiring.adoptions
+    knownPromises = wiring.knownPromises
+    promisedEntries = wiring.promisedEntries
+    _carried = ReadOnly(wiring.state.carried)
+    _implied = ReadOnly(wiring.state.implied)
+    _lastLines = ReadOnly(wiring.state.process.lastLines)
+    _previousStep = ReadOnly(wiring.state.process.previousStep)
+    _handling = ReadOnly(wiring.state.process.handling)
+    _inputs = ReadOnly(wiring.state.process.inputs)
+    _ownLog = ReadOnly(wiring.state.process.ownLog)
+    _commitState = ReadOnly(wiring.state.process.commitState)
+    _recording = Writable(wiring.state.server.recording)
+    _promises = Writable(wiring.state.server.promises)
+    _enteredTerm = Writable(wiring.state.process.enteredTerm)
+    _group = Writable(wiring.state.group.record)
+  }
+
+  /// Compares a start, and the first lines after it, with the promises of the earlier processes.
+  func checkRecovery() {
+    if event.isStart { outlastProcess() }
+    guard let term = state.currentTerm.value else { return }
+    let isFirst = event.isStart || carried.after.term == nil || carried.after.isTermProvisional
+    let followsGap = !event.isStart && carried.after.start?.position.line == 0
+    // A recorder of every message records the start after the server has read its disk.
+    let isRecovered = isFirst && (!knownPromises.isTermProvisional || recording.hasEveryMessage)
+    if isRecovered, !followsGap { checkRecovered(term) }
+    guard recording.restart != nil, !dialect.reusesIdentities else { return }
+    if isRecovered, promises.recovered == nil {
+      promises.recovered = (term, event.witness(ofTerm: term))
+    }
+    if isRecovered, let consent = promises.consent.take(),
+      OneVote.judge(term: term, after: consent.term) == .contradicted
+    {
+      let found = recorder.finding(
+        event.witness(ofTerm: term).statement, missOfRecovered(term, consent.term),
+        because: [consent.witness, recording.restart])
+      recorder.record(found.provided(storesAtOnce ? nil : .consentDelivered(consent.term)))
+    }
+    checkRecoveredVote(in: term)
+  }
+
+  private func outlastProcess() {
+    if dialect.mayBeNewServer(event) { promises = Promises(disk: promises.disk) }
+    if let had = promises.committed.take(), let now = state.lastHeldIndex {
+      recorder.credit(.restartKeepsTerm)
+      if now < had.value {
+        recorder.violate(
+          .durableEntriesLost(event.server, had: had.value, now: now), had.commitWitness, event.startWitness)
+      }
+    }
+    let isRestart =
+      recording.hasStarted || previousStep.position != nil || enteredTerm != nil || recording.followsGap
+    recording.hasStarted = true
+    guard isRestart,
+      recording.showsEachPromise(dialect) || promises.consent != nil || recording.restart != nil
+    else {
+      return
+    }
+    recording.restart = event.startWitness
+    promises.outlast(event.startWitness)
+    if storesAtOnce, let sent = enteredTerm, sent.term > promises.term?.value ?? .zero {
+      promises.term = (sent.term, sent.witness)
+    }
+  }
+
+  private func checkRecovered(_ term: Term) {
+    var stored = promises.term
+    if recording.restart != nil, let delivered = knownPromises.deliveredTerm,
+      delivered.value > max(stored?.value ?? .zero, term)
+    {
+      stored = delivered
+      group.deliveredTerms[event.server] = nil
+    }
+    guard let stored else { return }
+    recorder.credit(.termDoesNotFall)
+    if event.isStart { recorder.credit(.restartKeepsTerm) }
+    guard OneVote.judge(term: term, after: stored.value) == .contradicted else { return }
+    let line = event.witness(ofTerm: term)
+    recorder.violate(.termFell(event.server, from: stored.value, to: term), stored.witness, line)
+    // Only term 0 shows a wiped disk.
+    if event.isStart, term == .zero {
+      recorder.violate(.durableTermLost(event.server, had: stored.value, now: term), stored.witness, line)
+    }
+    promises.consent = nil
+    guard recording.restart != nil, recording.showsEachPromise(dialect), !dialect.reusesIdentities else {
+      return
+    }
+    recorder.refute(
+      line.statement, missOfRecovered(term, stored.value), because: stored.witness, recording.restart)
+    enteredTerm = nil
+    promises.term = nil
+    for vote in promises.votes where vote.term > term { promises[vote.term]?.isBroken = true }
+  }
+
+  private func missOfRecovered(_ term: Term, _ stored: Term) -> NearMiss {
+    NearMiss(of: .restartKeepsTerm, expected: .term(stored), found: .term(term))
+  }
+
+  private func checkRecoveredVote(in term: Term) {
+    guard case .known(let vote) = state.votedFor, let standing = promises.standing(in: term),
+      OneVote.judge(vote: vote, after: standing.candidate) == .contradicted,
+      case (let given, let line, let restart?)? = knownPromises.bindingVote(in: term)
+    else { return }
+    promises[term]?.isBroken = true
+    if let lostTerm = lossOfTerm(term, provenBy: line, in: restart) {
+      return recorder.record(lostTerm.provided(knownPromises.storage(of: given)))
+    }
+    let shown = event.isStart && isComplete ? event.startWitness.statement : .votedForIs(vote, .known(term))
+    var found = recorder.finding(
+      shown, missOfRecovered(vote, given.candidate), because: [line, restart])
+    found.isDirect = isComplete
+    // A handler since the restart may have cleared a vote that was restored.
+    recorder.record(
+      found.provided(knownPromises.storage(of: given)).triggered(
+        by: event.isStart ? nil : inputs.last?.receipt))
+  }
+
+  /// A server that has restarted in an earlier term has lost its vote with the term, and rightly clears it when it returns.
+  private func lossOfTerm(_ term: Term, provenBy vote: Witness, in restart: Witness) -> PendingRefutation? {
+    guard let (recovered, line) = promises.recovered,
+      OneVote.judge(term: recovered, after: term) == .contradicted
+    else { return nil }
+    let causes = [vote, restart].filter { $0.position != line.position }
+    let refutation = Refutation(
+      group: event.group, server: event.server, position: line.position, shown: line.statement,
+      nearMisses: [missOfRecovered(recovered, term)], causes: causes)
+    return PendingRefutation(refutation: refutation)
+  }
+
+  private func missOfRecovered(_ vote: ServerID?, _ given: ServerID?) -> NearMiss {
+    NearMiss(of: .restartKeepsVote, expected: .server(given), found: .server(vote))
+  }
+
+  /// A server may crash after a step has stored its change and before any line shows it, but recovers nothing else.
+  func checkAgainstLastStep() {
+    adoptions.withdrawAdoption()
+    let cause = handling.causeIsFresh ? handling.cause?.value : nil
+    var misses: [NearMiss] = []
+    // A message that has no line may have raised the term, obtained the vote, or brought entries.
+    if storesAtOnce, previousStep.isUpToDate, showsEveryCause, let term = implied.term,
+      let recovered = state.currentTerm.value
+    {
+      recorder.tested()
+      let isFromCause =
+        cause.map { $0.body.bindsReceiver && $0.term.agrees(with: .known(recovered)) } ?? false
+      if recovered > term.next, kinds.showsRoles, !isFromCause {
+        misses.append(missOfRecovered(recovered, term).harmless(if: state.role != .known(.leader)))
+      }
+      if recovered == term, kinds.showsVotes, implied.vote == .known(nil),
+        case .known(let vote?) = state.votedFor,
+        cause?.body.type != .requestVoteRequest || cause?.source != vote
+      {
+        misses.append(missOfRecovered(vote, nil))
+      }
+    }
+    let stored = storesAtOnce ? ownLog.last : promises.disk.floor?.index
+    let knowsLastStep = implied.term != nil || !storesAtOnce && endsInRecoveredTerm
+    if kinds.showsLogs, knowsLastStep, let stored, let recovered = state.lastHeldIndex {
+      recorder.tested()
+      let differs = recovered < stored || recovered > stored && storesAtOnce && showsEveryCause
+      if differs, !mayHaveStored(through: recovered) {
+        misses.append(promisedEntries.missOfLoss(.index(stored), .index(recovered)))
+      }
+    }
+    let lines =
+      storesAtOnce
+      ? [lastLines.vote, lastLines.log, lastLines.role] : [promises.disk.floor?.witness]
+    recorder.refute(event.startWitness.statement, misses, because: lines)
+  }
+
+  /// Whether no later leader can have replaced the log's last entry before the restart.
+  private var endsInRecoveredTerm: Bool {
+    carried.log.shown.lastEntry.map { state.currentTerm == .known($0.term) } ?? false
+  }
+
+  /// Whether the last step may have changed the log so that it ends at an index.
+  private func mayHaveStored(through index: LogIndex) -> Bool {
+    if implied.role == .leader { return ownLog.last.map { index > $0 } ?? storesAtOnce }
+    if !storesAtOnce, endsInRecoveredTerm, handling.pendingSnapshot == nil { return false }
+    // The write that replaces entries for a later leader may precede its lines.
+    if !storesAtOnce, !dialect.showsMessages || handling.hasUnknownEffect {
+      return index >= commitState.floor
+    }
+    guard handling.causeIsFresh || !storesAtOnce else { return false }
+    if handling.pending?.mayEnd(at: index) == true || handling.pendingSnapshot?.lastIncludedIndex == index {
+      return true
+    }
+    // A newly elected leader may append a no-op entry.
+    let mayHaveWon = implied.role == .candidate && handling.cause?.value.body.type == .requestVoteResponse
+    return mayHaveWon && index == ownLog.last?.next
+  }
+}

@@ -1,0 +1,234 @@
+import SafetyRules
+
+/// Terms: they only rise, by a message or by a campaign.
+///
+/// Raft §5.1 and Figure 2 (All Servers). `OneVote` decides whether a term may follow another.
+///
+/// After a finding, the replay goes on in the term that the line shows, so that one fault is reported once. `TermFallTests` and
+/// `TermAndCampaignTests` test it.
+final class Terms: EventReader {
+  let current: CurrentEvent
+  private let recorder: Recorder
+  private let candidacies: Candidacies
+  private let missingSteps: MissingSteps
+  private let transitions: Transitions
+  @ReadOnly private var carried: CarriedState
+  @ReadOnly private var answered: [OpenRequest]
+  @ReadOnly private var recording: ServerRecording
+  @ReadOnly @Indirect private var inputs: RecentInputs
+  @Writable private var implied: TrackedState
+  @Writable @Indirect private var following: Following
+  @Writable private var refutedTerm: Term?
+  @Writable private var lastLines: LastLines
+  @Writable private var handling: Handling
+  @Writable private var roleHistory: RoleHistory
+  @Writable @Indirect private var ownLog: ShownLog
+  @Writable private var commitState: CommitState
+
+  init(_ wiring: Wiring) {
+    current = wiring.state.current
+    recorder = wiring.recorder
+    candidacies = wiring.candidacies
+    missingSteps = wiring.missingSteps
+    transitions = wiring.transitions
+    _carried = ReadOnly(wiring.state.carried)
+    _answered = ReadOnly(wiring.state.answered)
+    _recording = ReadOnly(wiring.state.server.recording)
+    _inputs = ReadOnly(wiring.state.process.inputs)
+    _implied = Writable(wiring.state.implied)
+    _following = Writable(wiring.state.server.following)
+    _refutedTerm = Writable(wiring.state.server.refutedTerm)
+    _lastLines = Writable(wiring.state.process.lastLines)
+    _handling = Writable(wiring.state.process.handling)
+    _roleHistory = Writable(wiring.state.process.roleHistory)
+    _ownLog = Writable(wiring.state.process.ownLog)
+    _commitState = Writable(wiring.state.process.commitState)
+  }
+
+  /// Checks the term that a line shows, and then stores it; a line without one may make the term unknown.
+  func settleTerm() {
+    guard let shown = state.currentTerm.value else {
+      guard implied.isExact, !isContinued, !keepsTerm else { return }
+      transitions.leaveLeadership(mayContinue: true)
+      return transitions.loseTerm()
+    }
+    if isAfter { handling.highestReceivedTerm = shown }
+    if let earlier = carried.after.term, !carried.after.isTermProvisional {
+      recorder.credit(.termDoesNotFall)
+      if OneVote.judge(term: shown, after: earlier) == .contradicted {
+        recorder.violate(
+          .termFell(event.server, from: earlier, to: shown), carried.after.termWitness,
+          event.witness(.inTerm(shown)))
+      }
+    }
+    observe(term: shown)
+  }
+
+  /// Takes in the term that a line shows its server to be in.
+  func observe(term shown: Term) {
+    guard let last = implied.lastTerm else {
+      roleHistory.firstShownTerm = shown
+      return transitions.enter(shown)
+    }
+    recorder.tested()
+    if let adoption = handling.adopted {
+      handling.adopted = nil
+      if shown < adoption.term { return refuteKeptTerm(shown, despite: adoption) }
+      lastLines.term = event.witness(ofTerm: shown)
+    }
+    if shown == last.value { return confirm(last) }
+    if shown > last.value, implied.term != nil { return rise(from: last.value, to: shown) }
+    if OneVote.judge(term: shown, after: last.value) == .contradicted {
+      let miss = NearMiss(of: .termDoesNotFall, expected: .term(last.value), found: .term(shown))
+      missingSteps.reject(.inTerm(shown), miss, lacking: MissingStep(.restart), because: [lastLines.term])
+    }
+    transitions.enter(shown)
+  }
+
+  /// A term that may have risen has not, so the role has lasted too, unless it can change without a line.
+  private func confirm(_ term: TrackedValue<Term>) {
+    implied.enter(term.value)
+    guard implied.isExact, !term.isCurrent else { return }
+    if commitState.index == nil { commitState.mayBeOld = true }
+    guard let role = implied.lastRole else { return }
+    let hasLasted = role.isCurrent || kinds.showsRoles || role.value.isPassive
+    implied.assume(hasLasted ? role.value : nil)
+    if implied.role == .leader { transitions.beginLeadership(of: term.value) }
+  }
+
+  /// Whether the term is unchanged although the line does not show it, because every cause of a new term has its own line.
+  private var keepsTerm: Bool {
+    guard let term = implied.term, showsEveryCause else { return false }
+    guard kinds.showsCampaigns, !has(.preVoteRaisesTerm) else { return false }
+    guard !mayShowTerm(above: term) else { return false }
+    return handling.highestReceivedTerm <= term && !handling.mayFollowUnseenCause
+  }
+
+  /// Whether the event itself may belong to a later term.
+  @inline(__always)
+  private func mayShowTerm(above term: Term) -> Bool {
+    switch event.kind {
+    case .campaignStarted, .roleChanged(.candidate), .snapshotInstalled: true
+    case .voteDecided(let vote): !vote.isPreVote && vote.term.value ?? Term(.max) > term
+    case .messageSent(let message): message.body.bindsReceiver && message.term.value ?? Term(.max) > term
+    default: false
+    }
+  }
+
+  // MARK: - A term that rises
+
+  private func rise(from term: Term, to shown: Term) {
+    if let role = implied.role, keeps(role, in: shown) {
+      let miss = NearMiss(of: .higherTermIsAdopted, expected: .role(.follower), found: .role(role))
+      recorder.refute(.roleIs(role, .known(shown)), miss, because: lastLines.role, handling.receipt)
+    } else if candidacies.showsCampaign {
+      return candidacies.campaign(from: term, to: shown)
+    } else {
+      checkRiseIsExplained(from: term, to: shown)
+    }
+    let isFirstLine = implied.isExact ? event.shownRole != nil : implied.term != nil
+    transitions.enter(shown, hasNoVote: isFirstLine, role: event.shownRole)
+  }
+
+  /// Whether a server adopts the term of the last message but remains a candidate or leader.
+  private func keeps(_ role: Role, in shown: Term) -> Bool {
+    guard handling.causeIsFresh, let cause = handling.cause?.value else { return false }
+    let adoptsTerm = cause.body.bindsReceiver && cause.term == .known(shown)
+    // A campaign of its own would show the server's vote for itself.
+    guard adoptsTerm, state.votedFor == .known(nil) else { return false }
+    return role.isActive && event.shownRole == role && !event.isRoleChange
+  }
+
+  /// A new term comes from a message, and a program that logs its terms shows it first with the step-down.
+  private func checkRiseIsExplained(from term: Term, to shown: Term) {
+    let isPassive = event.shownRole?.isPassive == true
+    let cause = handling.cause?.value
+    var miss = NearMiss(of: .termIsExplained, expected: .term(cause?.term.value ?? term), found: .term(shown))
+    let isStepDown = event.isRoleChange && isAfter && isPassive
+    if implied.loggedTerm != nil, !isStepDown { return rejectUnloggedRise(to: shown, miss) }
+
+    guard showsEveryCause, kinds.showsRoles, isPassive, !handling.mayFollowUnseenCause else { return }
+    // A model may adopt the term of a message that it receives only later.
+    if has(.handlesInSteps), dialect.isOrdered { return }
+    if let cause {
+      guard let causeTerm = cause.term.value else { return }
+      if causeTerm == shown, cause.body.bindsReceiver { return }
+      if cause.body.type == .preVoteRequest, causeTerm == shown || causeTerm == shown.next {
+        if has(.preVoteRaisesTerm) { return }
+        miss.dialectParameter = Divergence.preVoteRaisesTerm.rawValue
+      }
+    }
+    recorder.refute(.inTerm(shown), miss.harmless(), because: lastLines.role, handling.receipt)
+  }
+
+  /// Reports the missing line of a campaign or a change of term, which is harmless for a follower.
+  private func rejectUnloggedRise(to shown: Term, _ miss: NearMiss) {
+    let requestsVotes = !event.isReceipt && event.message?.body.type == .requestVoteRequest
+    let campaigned = event.shownRole?.isActive == true || requestsVotes
+    let keepsRole = implied.lastRole.map { $0.value.isActive && $0.rulesOut(.becomeFollower) } ?? false
+    let isFollower = !campaigned && !keepsRole
+    let missing = MissingStep(campaigned ? .becomeCandidate : .termChange, term: shown)
+    missingSteps.reject(
+      .inTerm(shown), miss.harmless(if: isFollower), lacking: missing, because: [lastLines.term])
+  }
+
+  // MARK: - A term that is not adopted
+
+  /// The server shows a lower term than a message that it received.
+  private func refuteKeptTerm(_ shown: Term, despite adoption: Adoption) {
+    let ignored = shown == adoption.earlier.term ? adoption.ignorable : nil
+    var miss = NearMiss(of: .higherTermIsAdopted, expected: .term(adoption.term), found: .term(shown))
+    if ignored?.isKnownDivergence != true { miss.dialectParameter = nil }
+    recorder.refute(
+      .inTerm(shown), miss.harmless(if: ignored != nil), because: ignored?.message ?? handling.receipt)
+    transitions.enter(shown)
+    implied.restoreVote(of: adoption.earlier)
+    lastLines.vote = adoption.voteLine
+    guard ignored != nil else { return following.hasKeptTerm = true }
+    // Go on as if the message had been lost, so that the server's further steps in its old term are still checked.
+    implied.restoreRole(of: adoption.earlier)
+    if implied.role == .leader { return transitions.beginLeadership(of: shown) }
+    if adoption.isBlurred { handling.loseEffect(on: &ownLog, after: commitState.floor) }
+  }
+
+  /// A server has adopted the term of the leader whose entries it has stored.
+  func checkAdopted(_ term: Term, storing last: LogPosition) {
+    let hasHeardSinceStart = recording.restart == nil || inputs.last != nil
+    let isOfLaterLeader = last.term > term && last.term <= following.term
+    guard isOfLaterLeader, hasHeardSinceStart, !following.hasKeptTerm else { return }
+    following.hasKeptTerm = true
+    let miss = NearMiss(of: .higherTermIsAdopted, expected: .term(last.term), found: .term(term))
+    recorder.record(recorder.finding(.inTerm(term), miss).triggered(by: inputs.source(of: following.term)))
+  }
+
+  /// Tests a consent that carries a lower term than its request.
+  ///
+  /// A handler that fills in its response early writes the term that the server had when the request arrived, and no lower one.
+  func checkTerm(ofResponse response: Message, otherwise deviation: NearMiss) {
+    guard let term = response.term.value else { return }
+    let lowersTerm = answered.allSatisfy {
+      OneVote.judge(term: term, after: $0.entered?.term ?? .zero) == .contradicted
+    }
+    let entered = lowersTerm ? answered.first?.entered : nil
+    let request = answered.last?.line.receipt
+    // The term may be unset, or a restart may have lost it.
+    guard let entered, term > .zero, recording.hasEveryMessage, !entered.isFromEarlierProcess else {
+      let miss = entered == nil ? deviation : deviation.inDoubt()
+      return recorder.record(recorder.finding(sentStatement, miss, because: [entered?.witness, request]))
+    }
+    // Each further response in that state would repeat the finding.
+    guard refutedTerm != entered.term else { return }
+    refutedTerm = entered.term
+    let rule: RuleTable = entered.isShown ? .termDoesNotFall : .higherTermIsAdopted
+    recorder.tested(rule)
+    let miss = NearMiss(of: rule, expected: .term(entered.term), found: .term(term))
+    let found = recorder.finding(sentStatement, miss, because: [entered.witness]).triggered(by: request)
+    guard entered.isShown else { return recorder.record(found) }
+    recorder.record(found.violating(.termFell(event.server, from: entered.term, to: term)))
+  }
+}
+
+extension Role {
+  var isPassive: Bool { self == .follower || self == .learner }
+  var isActive: Bool { self == .candidate || self == .leader }
+}

@@ -1,0 +1,191 @@
+import SafetyRules
+
+/// Replays each group's record of terms against the six rules, and joins what they find to the replay's findings.
+struct StepCheck {
+  /// The most that a record shows.
+  enum Gravity: Comparable {
+    case nothing
+    case remark
+    case unjudgedStep
+    case contradiction
+    case proof
+  }
+
+  /// The properties that a wrong step can violate without any damage.
+  static let properties: [PropertyKind] = [
+    .oneVotePerTerm, .voteDurable, .termMonotonic, .voteUpToDate, .leaderHasQuorum, .commitMonotonic,
+    .commitCurrentTerm, .commitQuorum, .followerCommitBound,
+  ]
+
+  private let symbols: TraceSymbols
+
+  /// The steps that were added to the replay's findings.
+  private(set) var proven: [FaultyStep] = []
+  private(set) var suspected: [SuspectedStep] = []
+  private(set) var unusedEvidence: [UnusedEvidence] = []
+  /// Whether a commit was compared with the lines of another server.
+  private(set) var comparesCommits = false
+  /// The first step that was dropped, although it could have decided the verdict.
+  private(set) var unjudged: UnjudgedLine?
+
+  private var testCounts: [RuleTable: Int] = [:]
+
+  /// - Parameter replayed: gets the proofs, and the counts of the tests.
+  init(_ records: some Sequence<TermRecord>, beside replayed: inout ReplayResult, _ symbols: TraceSymbols) {
+    self.symbols = symbols
+    for record in records { check(record, beside: &replayed) }
+    for (rule, count) in testCounts { replayed.credit(rule, count) }
+  }
+
+  private init(_ symbols: TraceSymbols) { self.symbols = symbols }
+
+  /// What a check of a record would find.
+  static func gravity(of record: TermRecord, _ symbols: TraceSymbols) -> Gravity {
+    let check = StepCheck(symbols)
+    let judge = RecordJudge(record, Electorate(record, symbols), assuming: check.assumptions(for: record))
+    let findings = StepFindings(judge)
+    if !findings.proven.isEmpty { return .proof }
+    let suspected = check.raisesSuspicions(record) ? findings.suspected : []
+    if suspected.contains(where: \.isContradicted) { return .contradiction }
+    if record.histories.contains(where: { $0.firstUnjudged != nil }) { return .unjudgedStep }
+    return suspected.isEmpty ? .nothing : .remark
+  }
+
+  private mutating func noteUnjudged(in record: TermRecord) {
+    let mayDecide = record.kinds.isDeliberate || record.kinds.isComplete
+    guard unjudged == nil, mayDecide, !record.kinds.declaresMessages else { return }
+    let first = record.histories.compactMap(\.firstUnjudged).min()
+    unjudged = first.map { UnjudgedLine(subject: .step, position: $0) }
+  }
+
+  private mutating func check(_ record: TermRecord, beside replayed: inout ReplayResult) {
+    let judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions(for: record))
+    let findings = StepFindings(judge)
+    add(findings.proven, of: record, to: &replayed)
+    credit(findings, judge)
+    noteUnjudged(in: record)
+    if raisesSuspicions(record) { suspected += findings.suspected }
+    if raisesSuspicions(record) { suspected += repeatedApply(in: replayed, record).asList }
+    if record.kinds.hasPrintedSteps { suspected += contradictedAsWritten(record) }
+    let hasPeers = record.histories.count > 1
+    let countsCopies = findings.counts[.commitQuorum].map { $0.supported + $0.wrong > 0 } ?? false
+    if record.coverage.committers.count > 1 || hasPeers && countsCopies { comparesCommits = true }
+  }
+
+  /// The steps that a native trace with the same lines would prove wrong; a guess may have missed a line, so they are suspected.
+  private func contradictedAsWritten(_ record: TermRecord) -> [SuspectedStep] {
+    let assumptions = assumptions(for: record).union(.writing)
+    let judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions)
+    return StepFindings(judge).suspected.filter {
+      $0.isContradicted && $0.faulty.needs == .writing && $0.faulty.fault.rule == .commitNeedsCurrentTerm
+    }
+  }
+
+  /// The first entry that a server applies again without a start between; the trace must show that starts have lines.
+  private func repeatedApply(in replayed: ReplayResult, _ record: TermRecord) -> SuspectedStep? {
+    let own = replayed.repeatedApplies.filter { $0.group == record.group }
+    let steps = own.compactMap { FaultyStep(applyingAgain: $0, in: record) }
+    // A service may ignore an entry that it is given twice in a row.
+    let goingBack = steps.first {
+      if case .appliesAgain(let index, let last) = $0.fault { index < last } else { false }
+    }
+    guard var step = goingBack ?? steps.first else { return nil }
+    if case .ruledOut(let line, let occasions) = record.habits[.restartsWithoutMark] {
+      step.answers = [FaultyStep.Answer(habit: .restartsWithoutMark, line: line, occasions: occasions)]
+    }
+    return SuspectedStep(
+      faulty: step, deciding: .completeness, voters: record.servers, otherCount: 0,
+      isContradicted: goingBack != nil && !step.answers.isEmpty)
+  }
+
+  /// A model's states are judged with its failure, and a server's log shows too few steps for one to be missed.
+  private func raisesSuspicions(_ record: TermRecord) -> Bool {
+    record.kinds.isDeliberate && symbols.run.kind != .model && !record.kinds.declaresMessages
+  }
+
+  private func assumptions(for record: TermRecord) -> Assumptions {
+    var assumptions = record.declaredAssumptions
+    if record.kinds.isReadAsWritten { assumptions.insert(.writing) }
+    if raisesSuspicions(record) { assumptions.formUnion([.declarable, .noHabits, .durability]) }
+    let mayLackLastLines = symbols.run.isGrowing && !record.kinds.isOrdered
+    if mayLackLastLines { assumptions.remove(.ending) }
+    let isSampled = record.kinds.hasOnlyStates && record.coverage.skipsCampaigns && !record.kinds.isComplete
+    if isSampled || record.kinds.deniesCompleteness { assumptions.remove(.absence) }
+    return assumptions
+  }
+
+  /// Messages refine the blame, so a finding of the replay stands for the steps from its line on.
+  private mutating func add(_ steps: [FaultyStep], of record: TermRecord, to replayed: inout ReplayResult) {
+    guard !steps.isEmpty else { return }
+    let refuted = replayed.conformance.departures.filter { $0.group == record.group }
+    let refutedLines = Set(refuted.map(\.position))
+    let refining = replayed.conformance.refutations.filter {
+      record.kinds.hasReplies && $0.group == record.group
+    }
+    let order = LineOrder(symbols)
+    let known = replayed.contradictions.filter { $0.group == record.group && !$0.restsOnWriting }
+    let blamedLines = Set(known.map { Blame(line: $0.blamed, property: $0.clash.repeatedProperty) })
+    var refutations: [Refutation] = []
+    for step in steps {
+      let isRefined = refining.contains { !order.isLater($0.position, than: step.step.position) }
+      let isNew = !refutedLines.contains(step.step.position) && !isRefined
+      let isBlamed = blamedLines.contains(
+        Blame(line: step.step.position, property: step.clash?.repeatedProperty))
+      if isNew, record.kinds.isComplete || step.clash == nil { refutations.append(step.refutation) }
+      if isNew, !isBlamed { proven.append(step) }
+      guard let clash = step.clash, !isBlamed, !isRefined || refutedLines.contains(step.step.position) else {
+        continue
+      }
+      var found = PropertyFinding(clash, in: step.group, step.evidence, blaming: step.step)
+      found.restsOnWriting = !step.needs.isEmpty
+      found.assumesOffice = found.restsOnWriting && !record[step.place].isTermExact
+      replayed.contradictions.append(found)
+    }
+    replayed.add(refutations)
+  }
+
+  private struct Blame: Hashable {
+    let line: SourcePosition?
+    let property: PropertyKind?
+  }
+
+  /// A quorum has held only if each decision was counted, among declared voters, in a trace in which it could have failed.
+  private mutating func credit(_ findings: StepFindings, _ judge: RecordJudge) {
+    let kinds = judge.record.kinds
+    for (aspect, rule) in [
+      (RecordJudge.Aspect.vote, RuleTable.voteLogUpToDate), (.commitTerm, .commitNeedsCurrentTerm),
+    ] {
+      guard let count = findings.counts[aspect] else { continue }
+      testCounts[rule, default: 0] += count.supported
+    }
+    let quorums: [(RecordJudge.Aspect, RuleTable, UnusedEvidence.Reason, hasReplies: Bool)] = [
+      (.election, .leaderHasVotes, .uncountedVotes, kinds.hasVoteReplies),
+      (.commitQuorum, .commitNeedsQuorum, .uncountedCopies, kinds.hasAcknowledgements),
+    ]
+    for (aspect, rule, reason, hasReplies) in quorums where !hasReplies && !kinds.declaresMessages {
+      guard let count = findings.counts[aspect] else { continue }
+      if kinds.isComplete, judge.electorate.isExact, count.unknown == 0 {
+        testCounts[rule, default: 0] += count.supported
+      }
+      guard count.unknown > 0, raisesSuspicions(judge.record),
+        let first = count.firstUnknown
+      else { continue }
+      unusedEvidence.note(reason, server: first.server, at: first.position)
+    }
+  }
+}
+
+extension FaultyStep {
+  fileprivate init?(applyingAgain line: Refutation, in record: TermRecord) {
+    guard case .index(let next)? = line.nearMisses.first?.expected,
+      case .index(let index)? = line.nearMisses.first?.found,
+      let history = record.histories(of: line.server).first
+    else { return nil }
+    let states = record.histories[history].states
+    let place = TermRecord.Place(
+      history: history, index: states.lastIndex { $0.position <= line.position } ?? 0)
+    self.init(
+      fault: .appliesAgain(index, after: next.previous), group: line.group, step: line.witness,
+      term: record[place].term, evidence: line.causes, needs: .answers, place: place)
+  }
+}

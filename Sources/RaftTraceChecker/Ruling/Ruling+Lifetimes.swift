@@ -1,0 +1,59 @@
+/// Objects to the findings that may compare two lifetimes of a cluster.
+extension Ruling {
+  /// A finding must not compare logs of separate periods; the check is inconclusive if no other remains.
+  mutating func object(across periods: [LogPeriods]) {
+    guard !periods.isEmpty else { return }
+    let symbols = symbols
+    var first: CheckReport.Reservation?
+    func spansGap(_ witnesses: [Witness], _ scope: GroupID, _ property: PropertyKind?) -> Bool {
+      let group = symbols.group(ofScope: scope)
+      let lines = witnesses.map { ServerLine(symbols.canonical($0.server), $0.position) }
+      guard let gap = periods.first(where: { $0.groups.contains(group) })?.gap(in: lines) else {
+        return false
+      }
+      let restart = UndecidedRestart(
+        group: group, restarts: [gap.later.first], kind: .unseen(gap), withoutLog: [],
+        withShortLog: gap.earlier.servers)
+      first = first ?? .undecidedRestart(restart, violates: property)
+      return true
+    }
+    let objection = Objection(need: ServerNames.clusterNeed)
+    raise(objection, toViolations: { spansGap($0.witnesses, $0.group, $0.kind) })
+    raise(objection, toSteps: { spansGap($0.causes + [$0.witness], $0.group, nil) })
+    frame.reservation = first ?? frame.reservation
+  }
+
+  /// Prefers the findings from comparing only the events of one scope to those from comparing all events of each lifetime.
+  ///
+  /// A property that only the wider comparison violates is not observable. If that depends on a restart that may or may not have
+  /// begun a lifetime, the check is inconclusive.
+  mutating func prefer(_ narrower: Ruling, _ lifetimes: ClusterLifetimes) {
+    let late = lifetimes.groupsDecidedLate
+    let united = lifetimes.groupsUnitedLate.subtracting(late)
+    let doubted: [(group: GroupID, property: PropertyKind?)] =
+      standingViolations.map { ($0.group, $0.kind) } + standingRefutations.map { ($0.group, nil) }
+    let needsSteps = standingRefutations.contains { !united.contains($0.group) }
+    var violations = narrower.standingViolations
+    var steps = needsSteps ? narrower.standingRefutations : []
+    for i in violations.indices { violations[i].group = symbols.group(ofScope: violations[i].group) }
+    for i in steps.indices { steps[i].group = symbols.group(ofScope: steps[i].group) }
+    raise(
+      Objection(need: ServerNames.clusterNeed, coversSort: true),
+      toViolations: { !united.contains($0.group) },
+      toSteps: { !united.contains($0.group) })
+    let decided = late.union(united)
+    add(
+      violations: violations.filter { !decided.contains($0.group) },
+      refutations: steps.filter { !decided.contains($0.group) })
+    let violated = Set(standingViolations.map(\.kind))
+    for i in frame.properties.indices where united.isEmpty && violated.contains(frame.properties[i].kind) {
+      frame.properties[i].facts = narrower.frame.properties[i].facts
+    }
+    guard !hasProof else { return }
+    for (group, property) in doubted {
+      guard let restart = lifetimes.undecided.first(where: { $0.group == group }) else { continue }
+      return frame.reservation = .undecidedRestart(restart, violates: property)
+    }
+    if doubted.contains(where: { late.contains($0.group) }) { frame.reservation = .lifetimesDecidedLate }
+  }
+}

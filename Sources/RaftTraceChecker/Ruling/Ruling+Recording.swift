@@ -1,0 +1,141 @@
+/// Objects to the findings that are artifacts of how the trace was recorded.
+extension Ruling {
+  /// A finding must not rest on two names of one server, or on one name of several.
+  mutating func object(by names: ServerNames) {
+    raise(Objection(coversSort: true), toViolations: { $0.clash.isVoid(names.symbols) })
+    raise(Objection(need: ServerNames.clusterNeed, coversSort: true), toViolations: names.isAmbiguous)
+  }
+
+  /// A finding must not rely on a server's lines after a restart that its old process seems to have survived.
+  mutating func object(by killed: [KilledInstance]) {
+    guard !killed.isEmpty else { return }
+    var first: KilledInstance?
+    func isAffected(_ lines: [Witness], _ group: GroupID, isViolation: Bool = true) -> Bool {
+      let instance = killed.first { instance in
+        instance.group == group
+          && lines.contains {
+            $0.server == instance.server && $0.position.file == instance.start.file
+              && $0.position >= instance.start
+          }
+      }
+      if isViolation { first = first ?? instance }
+      return instance != nil
+    }
+    frame.conformance?.removeDeviations { isAffected($0.lines, $0.group, isViolation: false) }
+    raise(
+      Objection(need: "which process wrote each line"), toViolations: { isAffected($0.witnesses, $0.group) },
+      toSteps: { isAffected($0.lines, $0.group) })
+    if let first { frame.reservation = .killedInstance(first) }
+  }
+
+  /// A property that only an omitted line can save has not held.
+  mutating func considerWrittenReading() {
+    frame.reservation = frame.reservation ?? frame.writtenReading.openViolation.map { .omittedLines($0) }
+    let unexplained = frame.writtenReading.habits.values.compactMap(\.unexplainedEntry)
+    if let first = unexplained.min(by: { $0.position < $1.position }) {
+      frame.unusedEvidence.insert(first, at: 0)
+    }
+    guard let omission = frame.writtenReading.omission,
+      !frame.writtenReading.habits.values.allSatisfy(\.showsMessages)
+    else { return }
+    frame.unusedEvidence.insert(omission, at: 0)
+    let doubted = PropertyKind.all.filter(frame.writtenReading.dependentProperties.contains)
+    for kind in doubted { doubtedProperties[kind] = "every change of the logs" }
+  }
+
+  /// Index 0 stands for an empty log, so a finding must not rest on the logs of a trace that has an entry there.
+  mutating func object(toCountingFromZeroAt lines: [GroupID: SourcePosition]) {
+    guard let line = lines.values.min(), !symbols.hasServerLogs, symbols.run.kind != .model else { return }
+    let unaffected: [PropertyKind] = [.electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic]
+    let need = "entries that are numbered from 1"
+    raise(
+      Objection(need: need, coversSort: true),
+      toViolations: { lines[$0.group] != nil && !unaffected.contains($0.kind) },
+      toSteps: { lines[$0.group] != nil })
+    frame.properties = frame.properties.map {
+      unaffected.contains($0.kind) ? $0 : PropertyResult($0.kind, lacking: need)
+    }
+    frame.writtenReading.omission = nil
+    frame.reservation = .countsFromZero(line)
+  }
+
+  /// A finding must not compare the files of separate runs.
+  mutating func object(toComparing files: (String, String)) {
+    frame.conformance?.removeDeviations(where: \.spansFiles)
+    raise(
+      Objection(need: ServerNames.clusterNeed),
+      toViolations: { Set($0.witnesses.map(\.position.file)).count > 1 }, toSteps: \.spansFiles)
+    frame.reservation = .separateRuns(files.0, files.1)
+  }
+
+  /// A finding must not compare the states of separate tests.
+  mutating func objectToMixedRuns() {
+    let mixed = symbols.run.mixedRuns
+    guard !mixed.isEmpty else { return }
+    let departures = standingRefutations + (frame.conformance?.departures ?? [])
+    let groups = standingViolations.map(\.group) + departures.map(\.group) + frame.doubts.map(\.group)
+    guard let first = groups.compactMap({ mixed[$0] }).min().map(symbols.located) else { return }
+    raise(
+      Objection(need: "which test printed each line", coversSort: true),
+      toViolations: { mixed[$0.group] != nil }, toSteps: { mixed[$0.group] != nil })
+    frame.conformance?.removeDeviations { mixed[$0.group] != nil }
+    frame.doubts.removeAll { mixed[$0.group] != nil }
+    frame.mixedGroups = Set(mixed.keys)
+    var lines = UnreadElectionLines()
+    lines.add(.mixedTests, line: Int(first.line))
+    frame.reservation = .unreadElectionLines(count: 1, file: symbols.path(of: first.file), first: lines)
+  }
+
+  /// A finding must not rely on a received message whose term the sender's later lines show to be outdated.
+  mutating func object(by terms: OutdatedTerms) {
+    let counting: [RuleTable] = [
+      .leaderHasVotes, .countedVotesArrived, .commitNeedsQuorum, .readNeedsQuorum, .acknowledgesOnlyVerified,
+      .matchWasAcknowledged, .matchWithinLog,
+    ]
+    func countsOutdated(_ line: Refutation) -> Bool {
+      line.nearMisses.allSatisfy { counting.contains($0.rule.entry) }
+        && terms.mayHaveCountedOutdatedResponse(line.server, in: line.group)
+    }
+    func reliesOnOutdated(_ violation: Violation) -> Bool {
+      switch violation.clash {
+      case .electedWithoutQuorum(let server, _, _, _), .committedWithoutQuorum(let server, _, _, _, _):
+        return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
+      case .entryTermAheadOfServer(_, _, let term):
+        return terms.mayBeMixed(term: term, in: violation.group)
+      case .leaderLacksCommitted(_, _, _, let index, _, let term):
+        let commits = violation.witnesses.filter { $0.statement.knownCommit == index }
+        if commits.contains(where: {
+          terms.mayHaveMixedCommit(index, term: term, at: $0.server, in: violation.group)
+        }) {
+          return true
+        }
+      default: break
+      }
+      return violation.witnesses.contains { line in
+        guard case .countedVote = line.statement else { return false }
+        return terms.mayHaveCountedOutdatedResponse(line.server, in: violation.group)
+      }
+    }
+    let need = "the term in which each message was built"
+    raise(
+      Objection(need: need, coversSort: true, isShown: true),
+      toViolations: { [.leaderHasQuorum, .commitQuorum].contains($0.kind) && reliesOnOutdated($0) },
+      toSteps: countsOutdated)
+    raise(Objection(need: need, isShown: true), toViolations: reliesOnOutdated)
+  }
+}
+
+extension Statement {
+  /// The commit index that the server has, announces or is told.
+  fileprivate var knownCommit: LogIndex? {
+    if case .received(let message) = self { message.body.commit } else { commitIndex }
+  }
+}
+
+extension Refutation {
+  fileprivate var lines: [Witness] {
+    causes + [Witness(position: position, server: server, statement: shown)]
+  }
+
+  fileprivate var spansFiles: Bool { causes.contains { $0.position.file != position.file } }
+}

@@ -1,0 +1,156 @@
+/// Turns the findings of both layers into a report.
+///
+/// The findings do not change. The extensions beside this file raise objections to those that prove nothing, and `report`
+/// leaves these out, sets aside what is allowed, caps the rest, and decides.
+struct Ruling {
+  /// Why findings prove nothing.
+  struct Objection {
+    /// The evidence that a property then lacks, as a phrase that follows "no event shows"; nil if the finding was a misreading.
+    var need: String?
+    /// Whether it holds for the findings that were only counted, if it holds for the listed ones of their sort.
+    var coversSort = false
+    /// Whether other lines show what explains the findings, so that no doubt remains.
+    var isShown = false
+  }
+
+  let symbols: TraceSymbols
+  /// What a report says apart from its findings and its verdict; no property in it is violated.
+  var frame: CheckReport
+  /// The properties that lines put in doubt without a proof, with the evidence that would decide them.
+  var doubtedProperties: [PropertyKind: String] = [:]
+  /// Whether a finding that was only counted may hold, although the listed ones do not.
+  var mayHideFinding = false
+  /// The first line that a limit on memory has kept from being judged.
+  var unjudged: UnjudgedLine?
+  /// Whether the order of reading is that of cause and effect.
+  var isInOrder = true
+  /// The wrong steps of a model's behaviors, the one to lead with last, and the step that each violation follows from.
+  var leadingSteps: [Refutation] = []
+  var blamedLines: [Violation: SourcePosition] = [:]
+  private var violations: [(finding: Violation, objection: Objection?)] = []
+  private var refutations: [(finding: Refutation, objection: Objection?)] = []
+
+  /// - Parameter found: has the findings of both layers.
+  init(_ found: CheckReport, symbols: TraceSymbols) {
+    self.symbols = symbols
+    frame = found
+    frame.violations = []
+    frame.conformance?.refutations = []
+    add(violations: found.violations, refutations: found.conformance?.refutations ?? [])
+  }
+
+  mutating func add(violations: [Violation] = [], refutations: [Refutation] = []) {
+    self.violations += violations.map { ($0, nil) }
+    self.refutations += refutations.map { ($0, nil) }
+  }
+
+  /// The findings to which there is no objection.
+  var standingViolations: [Violation] { violations.filter { $0.objection == nil }.map(\.finding) }
+  var standingRefutations: [Refutation] { refutations.filter { $0.objection == nil }.map(\.finding) }
+
+  var hasProof: Bool {
+    violations.contains { $0.objection == nil } || refutations.contains { $0.objection == nil }
+  }
+
+  mutating func raise(
+    _ objection: Objection, toViolations isVoid: (Violation) -> Bool = { _ in false },
+    toSteps isExplained: (Refutation) -> Bool = { _ in false }
+  ) {
+    for i in refutations.indices where refutations[i].objection == nil && isExplained(refutations[i].finding)
+    {
+      refutations[i].objection = objection
+    }
+    for i in violations.indices where violations[i].objection == nil && isVoid(violations[i].finding) {
+      violations[i].objection = objection
+    }
+  }
+
+  var report: CheckReport {
+    let allowance = Allowance(symbols.run.allowedNames)
+    let standing = standingViolations
+    let standingSteps = standingRefutations
+    let proven = standing.filter { allowance.name(of: $0) == nil }
+    let steps = standingSteps.compactMap(allowance.remainder)
+    let suspected = frame.doubts.filter(\.withholdsVerdict).compactMap(\.suspicion?.faulty.refutation)
+    var report = frame
+    report.allowed = allowance.departures(among: standing, standingSteps + suspected)
+    report.faultySteps.removeAll { allowance.remainder(of: $0.refutation) == nil }
+    report.allowedProperties = Set(standing.map(\.kind)).subtracting(proven.map(\.kind))
+    report.properties = frame.properties.map { result(of: $0, proven, allowed: report.allowedProperties) }
+    report.violations = listed(proven)
+    report.conformance = frame.conformance.map { result(of: $0, steps) }
+    if !isInOrder { report.leadWithLowestTerm() }
+    if steps.isEmpty { report.leadWithLoss() }
+    if !report.isAboutStates { report.leadWithCause(among: steps) }
+    for step in leadingSteps.compactMap(allowance.remainder) { report.conformance?.lead(with: step) }
+    for i in report.violations.indices {
+      if let line = blamedLines[report.violations[i]] { report.violations[i].firstUnexplained = line }
+    }
+    if report.reservation == nil, mayHideFinding || hasUntestedFindings {
+      report.reservation = .tooManyFindings
+    }
+    report.doubts += violations.compactMap { violation, objection in
+      objection?.isShown == true ? nil : objection?.need.map { Doubt(violation, need: $0) }
+    }
+    report.doubts.removeAll(where: allowance.covers)
+    report.decide()
+    let hasOtherReason = report.reservation != nil || report.decisiveDoubt != nil || report.isGuess
+    let isReason = report.verdict == .conforms || report.verdict == .inconclusive && !hasOtherReason
+    guard isReason, let unjudged else { return report }
+    report.reservation = .memoryLimit(unjudged)
+    report.decide()
+    return report
+  }
+
+  /// Notes a line that was not judged, so that these properties have not held.
+  mutating func leaveUnjudged(_ line: UnjudgedLine, for kinds: [PropertyKind]) {
+    unjudged = unjudged ?? line
+    for kind in kinds { doubtedProperties[kind] = UnjudgedLine.need }
+  }
+
+  /// Whether findings were only counted, to which the objection to the listed ones need not apply.
+  private var hasUntestedFindings: Bool {
+    violations.contains { $0.objection?.coversSort == false && $0.finding.unlistedCount > 0 }
+      || refutations.contains { $0.objection?.coversSort == false && $0.finding.unlistedCount > 0 }
+  }
+
+  private func listed(_ proven: [Violation]) -> [Violation] {
+    var counts: [PropertyKind: Int] = [:]
+    return proven.compactMap { violation in
+      counts[violation.kind, default: 0] += 1
+      return counts[violation.kind, default: 0] <= Findings.violationMaximum ? violation.alone : nil
+    }
+  }
+
+  private func result(of tested: PropertyResult, _ proven: [Violation], allowed: Set<PropertyKind>)
+    -> PropertyResult
+  {
+    let kind = tested.kind
+    let count = proven.lazy.filter { $0.kind == kind }.totalCount
+    if count > 0 {
+      return PropertyResult(
+        kind: kind, status: .violated, facts: max(tested.facts, 1), violationCount: count, missing: [])
+    }
+    if frame.isGuess, frame.guess == nil { return PropertyResult(guessed: kind) }
+    if allowed.contains(kind) { return PropertyResult(kind, lacking: "damage from the allowed steps") }
+    let objected = violations.last { $0.finding.kind == kind && $0.objection?.need != nil }?.objection?.need
+    let doubted = tested.status == .held ? doubtedProperties[kind] : nil
+    return (objected ?? doubted).map { PropertyResult(kind, lacking: $0) } ?? tested
+  }
+
+  private func result(of replay: ConformanceResult, _ steps: [Refutation]) -> ConformanceResult {
+    var result = replay
+    result.refutations = steps
+    result.settleStatus()
+    result.refutations = steps.prefix(ConformanceResult.refutationMaximum).map(\.alone)
+    if steps.isEmpty, refutations.contains(where: { $0.objection != nil }) { result.status = .inconclusive }
+    return result
+  }
+}
+
+extension ConformanceResult {
+  /// Moves a refutation to the front.
+  mutating func lead(with refutation: Refutation) {
+    refutations = [refutation] + refutations.filter { $0 != refutation }.prefix(Self.refutationMaximum - 1)
+  }
+}

@@ -1,0 +1,104 @@
+/// The wrong step that a report is about: its rule, its values, and the chain that leads to the damage.
+///
+/// Reports, JSON, SARIF, pictures and `minimize` all show this one value.
+package struct Fault: Sendable {
+  /// What proves the step wrong.
+  package enum Proof: Sendable {
+    /// One of the six rules contradicts it in the record of terms.
+    case recorded(FaultyStep)
+    case replayed(Refutation)
+    /// It violates a property by itself.
+    case property(Violation)
+  }
+
+  package let proof: Proof
+  package let rule: RuleTable
+  package let step: Witness
+  /// Nil if the rule is none of the six, or if only the proof has the values.
+  package let values: RuleFault?
+  package let isCertain: Bool
+  /// The commit, the elections and the last line through which the step has done damage.
+  package private(set) var chain: [Witness] = []
+  /// Nil if no damage is known to depend on the step.
+  package private(set) var damage: Violation?
+
+  /// The fault of a line that the replay or the six rules have refuted.
+  package init?(_ refutation: Refutation, in report: CheckReport) {
+    guard let miss = refutation.nearMisses.first else { return nil }
+    let recorded = report.faultyStep(at: refutation.position, in: refutation.group)
+    proof = recorded.map(Proof.recorded) ?? .replayed(refutation)
+    rule = miss.rule.entry
+    step = refutation.witness
+    values = refutation.fault
+    isCertain = true
+    if let found = Chain(in: refutation.group, report), found.includes(refutation) {
+      follow(found.cause.lines, to: found.damage, report.lineOrder)
+    } else if !refutation.isSymptom, let harm = report.damage(provenBy: step) {
+      follow([], to: harm, report.lineOrder)
+    }
+  }
+
+  /// The fault behind a violation; nil if no step is to blame, or if no rule states the property.
+  ///
+  /// - Parameter traced: the cause that the report has found for it.
+  package init?(behind violation: Violation, traced: FaultyStep?, in report: CheckReport) {
+    let isOwnStep = !violation.isSymptom && traced?.step.position == violation.firstUnexplained
+    if let traced, !traced.fault.isGuessedInterruption {
+      proof = .recorded(traced)
+      rule = traced.rule
+      step = traced.step
+      values = traced.fault
+      isCertain = traced.isCertain || isOwnStep
+      guard isOwnStep else {
+        follow(traced.lines, to: violation, report.lineOrder)
+        return
+      }
+    } else {
+      guard !violation.isSymptom, let own = violation.kind.rule,
+        let line = violation.witnesses.last(where: { $0.position == violation.firstUnexplained })
+      else { return nil }
+      proof = .property(violation)
+      rule = own
+      step = line
+      values = nil
+      isCertain = true
+    }
+    guard let found = Chain(in: violation.group, report), found.cause.step.position == step.position else {
+      return
+    }
+    follow(found.cause.lines, to: found.damage, report.lineOrder)
+  }
+
+  private mutating func follow(_ links: [Witness], to harm: Violation, _ order: LineOrder) {
+    let end = harm.witnesses.last { line in
+      !harm.witnesses.contains { order.isLater($0.position, than: line.position) }
+    }
+    var seen = Set([step.position])
+    let lines = (links + end.asList).filter { seen.insert($0.position).inserted }
+    let isOneFile = lines.allSatisfy { $0.position.file == step.position.file }
+    chain = isOneFile ? lines.sorted { order.isLater($1.position, than: $0.position) } : lines
+    damage = harm
+  }
+}
+
+extension FaultyStep {
+  /// The step, and the decisions through which it has done damage.
+  fileprivate var lines: [Witness] { [step] + decisions }
+}
+
+extension CheckReport {
+  /// The first damage whose proof has a step as a premise, as two leaders have each of their elections.
+  fileprivate func damage(provenBy step: Witness) -> Violation? {
+    violations.first { $0.isSymptom && $0.witnesses.contains(step) }
+  }
+}
+
+extension RuleFault {
+  /// Whether it only guesses how a step came about that is wrong in itself.
+  package var isGuessedInterruption: Bool {
+    switch self {
+    case .commitsOutOfOrder, .appendsAfterSteppingDown: true
+    default: false
+    }
+  }
+}

@@ -1,0 +1,76 @@
+/// What the finding of a story is about.
+extension ViolationStory.Subject {
+  package var refutation: Refutation? {
+    if case .refutation(let refutation) = self { refutation } else { nil }
+  }
+  package var violation: Violation? { if case .violation(let violation) = self { violation } else { nil } }
+
+  var group: GroupID {
+    switch self {
+    case .violation(let violation): violation.group
+    case .refutation(let refutation): refutation.group
+    }
+  }
+
+  package var proof: [Witness] {
+    switch self {
+    case .violation(let violation): violation.witnesses
+    case .refutation(let refutation): refutation.causes + [refutation.witness]
+    }
+  }
+
+  var isAboutLeadersCommit: Bool {
+    [.commitNeedsQuorum, .commitNeedsCurrentTerm].contains(refutation?.nearMisses.first?.rule.entry)
+      || [.commitQuorum, .commitCurrentTerm].contains(violation?.kind)
+  }
+
+  /// The entries that the broken rule compares.
+  var disputedEntries: [LogEntry] {
+    switch self {
+    case .violation(let violation): violation.clash.disputedEntries
+    case .refutation(let refutation): refutation.disputedEntries
+    }
+  }
+}
+
+extension Refutation {
+  fileprivate var disputedEntries: [LogEntry] {
+    guard let miss = nearMisses.first else { return [] }
+    switch (miss.rule.entry, miss.expected, miss.found) {
+    case (.commitNeedsCurrentTerm, _, .term(let term)?):
+      return shown.commitIndex.asList.map { LogEntry(index: $0, term: .known(term)) }
+    case (.commitNeedsCurrentTerm, _, _), (.commitNeedsQuorum, _, _), (.followerCommitBound, _, _):
+      return shown.commitIndex.asList.map { LogEntry(index: $0, term: .unknown) }
+    case (.acceptNeedsPrevious, .position(let previous)?, .term(let own)?):
+      return [previous.term, own].map { LogEntry(index: previous.index, term: .known($0)) }
+    case (.acknowledgedEntryIsKept, .index(let index)?, _), (.restartKeepsLog, .index(let index)?, _),
+      (.committedNotTruncated, .index(let index)?, _):
+      return [LogEntry(index: index, term: .unknown)]
+    default:
+      return [miss.expected, miss.found].compactMap { value in
+        guard case .position(let entry)? = value else { return nil }
+        return LogEntry(index: entry.index, term: .known(entry.term))
+      }
+    }
+  }
+}
+
+extension Clash {
+  fileprivate var disputedEntries: [LogEntry] {
+    switch self {
+    case .voteForStaleLog(_, _, let theirs, let own):
+      [theirs, own].compactMap { end in end.index.value.map { LogEntry(index: $0, term: end.term) } }
+    case .commitsOldTerm(_, _, let index, let term), .leaderLacksCommitted(_, _, _, let index, let term, _):
+      [LogEntry(index: index, term: term)]
+    case .differentEntriesCommitted(_, let first, let second): [first, second]
+    case .entryTermFalls(_, let entry, let previous):
+      [LogEntry(index: entry.index.previous, term: .known(previous))]
+    case .acknowledgedBehindOther(_, _, let previous, let own):
+      ([previous.term] + own.asList).map { LogEntry(index: previous.index, term: .known($0)) }
+    case .committedEntryLost(_, _, let index), .committedBeyondVerified(_, let index, _, _),
+      .committedWithoutQuorum(_, let index, _, _, _), .durableEntriesLost(_, let index, _):
+      [LogEntry(index: index, term: .unknown)]
+    default: []
+    }
+  }
+}

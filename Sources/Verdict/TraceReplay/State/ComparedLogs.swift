@@ -1,9 +1,0 @@
-import TraceCore
-import TraceEvidence
-
-/// A vote request, with the end of its receiver's log at that line.
-struct ComparedLogs {
-  var candidate: CandidateLog
-  var voter: LogEnd
-  var position: SourcePosition
-}
