@@ -282,11 +282,6 @@ package struct PrintedStateReader: TraceReader {
       servers.removeValue(forKey: owner).map { showsRestart ? $0.restarted(into: record) : $0 }
       ?? PrintedServer()
     defer { servers[owner] = server }
-    // A repetition shows that the server has had no part in a decision since its previous record.
-    if server.decisionCount == decisionCount, server.isRepeated(by: record) {
-      if record.role != .candidate { tally.repeatedRecords.add(event, isInTermZero: record[.term] == 0) }
-      return
-    }
     if server.decides(in: record) { decisionCount += 1 }
     server.decisionCount = decisionCount
     let reading = server.read(record, states, names) { [campaigns, names] in
