@@ -4,7 +4,7 @@ struct BehaviorFinding {
   let server: ServerID
   let ground: BehaviorStory.Ground
   /// The rule that is broken, or that says the same as the violated property.
-  let rule: RuleTable?
+  let rule: Rule?
   var evidence: [Int]
   /// False if a variant of Raft may allow the step, so that it counts only as the cause of a proven fault.
   var isProven = true
@@ -18,7 +18,7 @@ struct BehaviorFinding {
   var faulty: FaultyStep? { ground.faulty }
   var violation: Violation? { ground.violation }
 
-  func breaks(_ rules: RuleTable...) -> Bool { rule.map { rules.contains($0) } ?? false }
+  func breaks(_ rules: Rule...) -> Bool { rule.map { rules.contains($0) } ?? false }
 
   /// Whether it violates one of the guarantees that Raft's rules exist for.
   var isOutcome: Bool {
@@ -66,7 +66,7 @@ struct BehaviorFinding {
 extension BehaviorIndex {
   /// - Parameter rule: the name under which the report lists it, if that is not the fault's own.
   func finding(
-    _ faulty: FaultyStep, breaking rule: RuleTable? = nil, _ act: Act, _ shown: Statement, _ evidence: [Act?],
+    _ faulty: FaultyStep, breaking rule: Rule? = nil, _ act: Act, _ shown: Statement, _ evidence: [Act?],
     isProven: Bool = false
   ) -> BehaviorFinding {
     let rule = rule ?? faulty.fault.rule
@@ -89,7 +89,7 @@ extension BehaviorIndex {
     }
     return BehaviorFinding(
       step: step, server: refutation.server, ground: .refuted(refutation),
-      rule: refutation.nearMisses.first?.rule.entry,
+      rule: refutation.nearMisses.first?.rule,
       evidence: causes + senders[step], refutation: refutation)
   }
 

@@ -26,7 +26,7 @@ struct BehaviorFindings {
 
   /// The first finding of each kind that neither is the wrong step nor may follow from it.
   func unrelated(to wrong: BehaviorFinding?) -> [BehaviorFinding] {
-    var rules: Set<RuleTable?> = []
+    var rules: Set<Rule?> = []
     var steps = [wrong?.step]
     return all.filter { finding in
       guard finding.isProven || finding.lacksMajority && finding.rule == wrong?.rule, !finding.isSymptom,

@@ -20,7 +20,7 @@ package struct BehaviorStory: Sendable {
     package var server: ServerID
     package var ground: Ground
     /// The rule that is broken; nil for a violated property.
-    package var rule: ReplayRule?
+    package var rule: Rule?
     /// The earlier steps that show it to be wrong.
     package var evidence: [Int] = []
     /// The variables that were not read, and from which the step may have taken a wrong value.
@@ -130,7 +130,7 @@ extension BehaviorIndex {
   func wrongStep(_ finding: BehaviorFinding) -> BehaviorStory.WrongStep {
     BehaviorStory.WrongStep(
       state: states[finding.step].number, server: finding.server, ground: finding.ground,
-      rule: finding.violation == nil ? finding.rule.map { ReplayRule(of: $0) } : nil,
+      rule: finding.violation == nil ? finding.rule : nil,
       evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }),
       unreadTallies: unreadTallies(behind: finding), isSymptom: finding.isSymptom, isGuess: !finding.isCertain
     )

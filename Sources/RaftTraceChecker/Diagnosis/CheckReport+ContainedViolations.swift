@@ -49,6 +49,6 @@ extension Clash {
 
 extension Refutation {
   fileprivate var isLossOfState: Bool {
-    [.restartKeepsTerm, .restartKeepsVote, .restartKeepsLog].contains(nearMisses.first?.rule.entry)
+    [.restartKeepsTerm, .restartKeepsVote, .restartKeepsLog].contains(nearMisses.first?.rule)
   }
 }

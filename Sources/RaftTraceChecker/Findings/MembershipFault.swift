@@ -7,7 +7,7 @@ package enum MembershipFault: Hashable, Sendable {
   case entryLeftBehind(LogPosition, current: ConfigurationID)
   case noCommitInTerm(Term)
 
-  package var rule: RuleTable {
+  package var rule: Rule {
     switch self {
     case .quorumsApart: .changeIsOneStep
     case .previousIsUncommitted, .entryLeftBehind: .changeWaitsForCommit

@@ -65,7 +65,7 @@ extension Refutation: SampledFinding {
 /// A step of Raft that would have explained an event, had its requirement been met.
 package struct NearMiss: Hashable, Sendable {
   /// The requirement that failed.
-  package internal(set) var rule: ReplayRule
+  package internal(set) var rule: Rule
   /// What the requirement asks for, where that is a value.
   package var expected: ReplayValue?
   /// What the trace shows instead.
@@ -80,26 +80,25 @@ package struct NearMiss: Hashable, Sendable {
   var dialectParameter: String?
 
   package init(
-    of entry: RuleTable, expected: ReplayValue? = nil, found: ReplayValue? = nil, follower: ServerID? = nil
+    of rule: Rule, expected: ReplayValue? = nil, found: ReplayValue? = nil, follower: ServerID? = nil
   ) {
-    let row = entry.row
-    rule = ReplayRule(entry: entry)
+    self.rule = rule
     self.expected = expected
     self.found = found
     self.follower = follower
-    isDeviation = row.harm == nil
-    dialectParameter = row.dialectParameter
+    isDeviation = rule.harm == nil
+    dialectParameter = rule.dialectParameter
   }
 
   /// A requirement that fails because no majority of these voters agrees.
-  init(of entry: RuleTable, voters: [ServerID], agrees: (ServerID) -> Bool) {
+  init(of rule: Rule, voters: [ServerID], agrees: (ServerID) -> Bool) {
     self.init(
-      of: entry, expected: .count(Quorum.majority(of: voters.count)), found: .servers(voters.filter(agrees)))
+      of: rule, expected: .count(Quorum.majority(of: voters.count)), found: .servers(voters.filter(agrees)))
   }
 
   /// Marks the harmless form of a rule whose other forms can break safety.
   func harmless(if condition: Bool = true) -> NearMiss {
-    assert(rule.harmlessness != nil, "RuleTable must say why \(rule.name) can be harmless")
+    assert(rule.harmlessness != nil, "the definition must say why \(rule.name) can be harmless")
     var miss = self
     miss.isDeviation = isDeviation || condition
     return miss

@@ -5,7 +5,7 @@ package struct ReplayDeviation: Hashable, Sendable {
   /// The most lines of one deviation that are kept.
   package static let lineMaximum = 5
 
-  package let rule: ReplayRule
+  package let rule: Rule
   /// The argument of `--dialect` that accepts these steps, such as `asksItself=true`; nil if there is none.
   package let dialect: String?
   /// The first lines in the order of reading, each with one near miss; there is at least one.

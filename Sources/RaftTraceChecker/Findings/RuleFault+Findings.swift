@@ -4,7 +4,7 @@ extension Refutation {
   package var fault: RuleFault? {
     if let recordedFault { return recordedFault }
     guard let miss = nearMisses.first else { return nil }
-    switch (miss.rule.entry, miss.expected, miss.found, shown) {
+    switch (miss.rule, miss.expected, miss.found, shown) {
     case (.voteIsKept, _, _, .sent(let message)) where message.body.comesFromLeader: return nil
     case (.voteIsKept, .server(let first?)?, .server(let second?)?, _),
       (.grantNeedsVote, .server(let first?)?, .server(let second?)?, _):
@@ -20,7 +20,7 @@ extension Refutation {
   /// The term in which the server takes the step; nil if no cited line shows it.
   package var termOfFault: Term? {
     if let recordedTerm { return recordedTerm }
-    if let miss = nearMisses.first, miss.rule.entry == .commitNeedsCurrentTerm,
+    if let miss = nearMisses.first, miss.rule == .commitNeedsCurrentTerm,
       case .term(let own)? = miss.expected
     {
       return own

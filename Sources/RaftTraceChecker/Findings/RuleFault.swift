@@ -97,7 +97,7 @@ package enum RuleFault: Hashable, Sendable {
   }
 
   /// The rule of the replay that it breaks.
-  package var rule: RuleTable {
+  package var rule: Rule {
     switch self {
     case .lowersTerm(_, _, let inRestart): inRestart ? .restartKeepsTerm : .termDoesNotFall
     case .forgetsVote(_, let inRestart): inRestart ? .restartKeepsVote : .voteIsKept
@@ -132,7 +132,7 @@ package enum RuleFault: Hashable, Sendable {
   }
 
   /// The rule that the step breaks too, whatever its reason; `--allow` with that name covers it.
-  package var broaderRule: RuleTable? {
+  package var broaderRule: Rule? {
     if case .followsEarlierLeader = self { .truncateOnlyOnConflict } else { nil }
   }
 

@@ -9,7 +9,7 @@ struct ViolationAnnouncer {
 
   private var announced: [Announced] = []
   private var refutedLines: Set<SourcePosition> = []
-  private var deviatedRules: Set<ReplayRule> = []
+  private var deviatedRules: Set<Rule> = []
   /// The properties whose limit on listed violations has been announced; nil stands for the replay.
   private var exhausted: Set<PropertyKind?> = []
 

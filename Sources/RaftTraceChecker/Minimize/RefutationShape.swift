@@ -9,7 +9,7 @@ struct RefutationShape: Hashable {
     case lowerTerm, higherTerm, lowerIndex, higherIndex, missingEntry, other
   }
 
-  private var rule: ReplayRule?
+  private var rule: Rule?
   private var difference: Difference
   /// The type of the message that the line sends, or else of the last one received; nil if messages are not compared.
   private var message: MessageType?

@@ -5,7 +5,7 @@ public enum ViolationTarget: Hashable, Sendable {
   /// A property, and the name of the contradiction, such as `twoLeaders`.
   case property(PropertyKind, clash: String)
   /// A non-conforming event, identified by the failed requirement of the closest matching action.
-  case step(ReplayRule)
+  case step(Rule)
 
   /// The violations of a report: the leading one, then those of properties, then the other non-conforming events.
   ///
@@ -88,7 +88,7 @@ public enum ViolationTarget: Hashable, Sendable {
   }
 
   /// The same name as text reports print it.
-  package var displayName: String { ReplayRule.displayName(for: name) }
+  package var displayName: String { Rule.displayName(for: name) }
 
   func isLeading(in report: CheckReport) -> Bool { Self.all(of: report).first == self }
 

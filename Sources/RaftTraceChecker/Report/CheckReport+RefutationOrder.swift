@@ -13,7 +13,7 @@ extension CheckReport {
       return (refutation.term ?? Term(.max), harmful.contains(refutation.position) ? 0 : 1, place)
     }
     let misstated = Set(
-      firsts.filter { refutations[$0].nearMisses.first?.rule.entry == .requestShowsOwnLog }.map {
+      firsts.filter { refutations[$0].nearMisses.first?.rule == .requestShowsOwnLog }.map {
         refutations[$0].position
       })
     // A vote that rests on a misstated request comes after it.

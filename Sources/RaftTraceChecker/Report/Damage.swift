@@ -18,8 +18,8 @@ package enum Damage: String, CaseIterable, Sendable {
     }
   }
 
-  package init?(_ rule: ReplayRule) {
-    switch rule.entry {
+  package init?(_ rule: Rule) {
+    switch rule {
     case .committedNotTruncated: self = .lostEntry
     case .commandIsApplied: self = .differentStates
     default: return nil

@@ -18,7 +18,7 @@ extension CheckReport {
     guard damage.isEmpty else { return nil }
     if own.contains(where: { $0.kind == .commitLeLast }) { return .commitBeforeAppend }
     if own.contains(where: { $0.kind == .appliedLeCommit }) { return .applyBeforeCommit }
-    let rule = conformance?.refutations.first { $0.group == group }?.nearMisses.first?.rule.entry
+    let rule = conformance?.refutations.first { $0.group == group }?.nearMisses.first?.rule
     return rule == .commitWithinLog || rule == .entriesContiguous ? .entriesWithoutLine : nil
   }
 }

@@ -17,7 +17,7 @@ package struct PropertyDescription: Sendable {
 
   /// The file that holds the property, from the package's root.
   package var sourceFile: String {
-    if kind.checker == nil, let rule = kind.rule { return ReplayRule(of: rule).sourceFile }
+    if kind.checker == nil, let rule = kind.rule { return rule.sourceFile }
     return "Sources/RaftTraceChecker/Rules/Damage/Properties/\(kind.name)Property.swift"
   }
 }

@@ -7,7 +7,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   private struct Definition: Sendable {
     let name: String
     let checker: (any FactProperty.Type)?
-    let rules: [RuleTable]
+    let rules: [Rule]
     let text: Text
     let isAboutClients: Bool
     let quotesPayloads: Bool
@@ -28,16 +28,16 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   var quotesPayloads: Bool { definition.quotesPayloads }
   var checker: (any FactProperty.Type)? { definition.checker }
   /// The rules of the replay that state the same requirement; `--allow` accepts each under the property's name.
-  var rules: [RuleTable] { definition.rules }
+  var rules: [Rule] { definition.rules }
   /// The first of them; its findings count for a property that has no checker.
-  var rule: RuleTable? { rules.first }
+  var rule: Rule? { rules.first }
   /// Whether a violation can rest on a value that holds only if no line is missing.
   var readsCarriedState: Bool { checker?.readsCarriedState ?? definition.readsCarriedState }
   var text: Text { definition.text }
 
   /// Defines a property; `PropertyDescription` says how to word it.
   init(
-    name: String, checkedBy checker: (any FactProperty.Type)?, repeating rules: [RuleTable] = [],
+    name: String, checkedBy checker: (any FactProperty.Type)?, repeating rules: [Rule] = [],
     sentence: String, reference: String, why: String,
     needs: [String], isAboutClients: Bool = false, quotesPayloads: Bool = false
   ) {
@@ -50,7 +50,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   /// Defines a property that is also an invariant of the model, which states its sentence and its reference.
   init(
     invariant name: String, checkedBy checker: (any FactProperty.Type)? = nil,
-    repeating rules: [RuleTable] = [], why: String, needs: [String],
+    repeating rules: [Rule] = [], why: String, needs: [String],
     quotesPayloads: Bool = false, readsCarriedState: Bool = false
   ) {
     guard let invariant = Self.invariants[name] else {

@@ -20,7 +20,7 @@ struct Allowance {
 
   private func name(of miss: NearMiss, in step: Refutation) -> String? {
     guard !names.isEmpty, Damage(miss.rule) == nil else { return nil }
-    let twins = PropertyKind.all.filter { $0.rules.contains(miss.rule.entry) }
+    let twins = PropertyKind.all.filter { $0.rules.contains(miss.rule) }
     let broader = step.recordedFault?.broaderRule?.rawValue
     return ([miss.rule.name] + twins.map(\.name) + broader.asList).first(where: names.contains)
   }
@@ -55,7 +55,7 @@ struct Allowance {
 
 extension Violation {
   /// The rules whose departure it is; state that is lost in a restart breaks another rule than state that a handler changes.
-  var twinRules: [RuleTable] {
+  var twinRules: [Rule] {
     let hasRestart = witnesses.dropFirst().contains(where: \.statement.isStart)
     switch clash {
     case .voteForgotten: return [hasRestart ? .restartKeepsVote : .voteIsKept]

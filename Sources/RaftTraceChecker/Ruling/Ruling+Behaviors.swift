@@ -37,7 +37,7 @@ extension Ruling {
     let confirmed = Set(
       BehaviorRecord(index).stateFindings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
         .map { index.states[$0.step].position })
-    func isUnproven(_ rules: [RuleTable], at position: SourcePosition?) -> Bool {
+    func isUnproven(_ rules: [Rule], at position: SourcePosition?) -> Bool {
       let needsVotes = rules.contains { [.leaderHasVotes, .countedVotesArrived].contains($0) }
       if needsVotes, !showsVotes { return true }
       guard !showsMessages, needsVotes || rules.contains(.commitNeedsQuorum), let position else {
@@ -47,7 +47,7 @@ extension Ruling {
     }
     func isVoid(_ refutation: Refutation) -> Bool {
       refutation.group == group
-        && isUnproven(refutation.nearMisses.map(\.rule.entry), at: refutation.position)
+        && isUnproven(refutation.nearMisses.map(\.rule), at: refutation.position)
     }
     func lacksProof(_ violation: Violation) -> Bool {
       violation.group == group
@@ -70,12 +70,12 @@ extension Ruling {
     let doubts =
       [index.unreadMembership, index.reconfigurations.first?.act.step].compactMap(\.self) + excused
     guard let first = index.configurationEntries.isEmpty ? doubts.min() : 0 else { return }
-    func isUnproven(_ rule: RuleTable?, at position: SourcePosition?) -> Bool {
+    func isUnproven(_ rule: Rule?, at position: SourcePosition?) -> Bool {
       let step = position.flatMap(index.step) ?? first
       return Self.rulesAboutVoters.contains(rule) && step >= first && !confirmed.contains(step)
     }
     func isVoid(_ step: Refutation) -> Bool {
-      step.group == group && step.nearMisses.contains { isUnproven($0.rule.entry, at: step.position) }
+      step.group == group && step.nearMisses.contains { isUnproven($0.rule, at: step.position) }
     }
     let need = "the configuration that each server uses"
     raise(
@@ -90,7 +90,7 @@ extension Ruling {
     for kind in [PropertyKind.leaderHasQuorum, .commitQuorum] { doubtedProperties[kind] = need }
   }
 
-  private static let rulesAboutVoters: [RuleTable?] = [
+  private static let rulesAboutVoters: [Rule?] = [
     .leaderHasVotes, .commitNeedsQuorum, .campaignerIsVoter, .changeIsOneStep, .changeWaitsForCommit,
     .changeNeedsOwnCommit, .configurationIsLatest, .removedLeaderStepsDown,
   ]

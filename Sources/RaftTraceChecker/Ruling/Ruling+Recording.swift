@@ -88,12 +88,12 @@ extension Ruling {
 
   /// A finding must not rely on a received message whose term the sender's later lines show to be outdated.
   mutating func object(by terms: OutdatedTerms) {
-    let counting: [RuleTable] = [
+    let counting: [Rule] = [
       .leaderHasVotes, .countedVotesArrived, .commitNeedsQuorum, .readNeedsQuorum, .acknowledgesOnlyVerified,
       .matchWasAcknowledged, .matchWithinLog,
     ]
     func countsOutdated(_ line: Refutation) -> Bool {
-      line.nearMisses.allSatisfy { counting.contains($0.rule.entry) }
+      line.nearMisses.allSatisfy { counting.contains($0.rule) }
         && terms.mayHaveCountedOutdatedResponse(line.server, in: line.group)
     }
     func reliesOnOutdated(_ violation: Violation) -> Bool {

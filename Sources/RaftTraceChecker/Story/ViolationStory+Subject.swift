@@ -20,7 +20,7 @@ extension ViolationStory.Subject {
   }
 
   var isAboutLeadersCommit: Bool {
-    [.commitNeedsQuorum, .commitNeedsCurrentTerm].contains(refutation?.nearMisses.first?.rule.entry)
+    [.commitNeedsQuorum, .commitNeedsCurrentTerm].contains(refutation?.nearMisses.first?.rule)
       || [.commitQuorum, .commitCurrentTerm].contains(violation?.kind)
   }
 
@@ -36,7 +36,7 @@ extension ViolationStory.Subject {
 extension Refutation {
   fileprivate var disputedEntries: [LogEntry] {
     guard let miss = nearMisses.first else { return [] }
-    switch (miss.rule.entry, miss.expected, miss.found) {
+    switch (miss.rule, miss.expected, miss.found) {
     case (.commitNeedsCurrentTerm, _, .term(let term)?):
       return shown.commitIndex.asList.map { LogEntry(index: $0, term: .known(term)) }
     case (.commitNeedsCurrentTerm, _, _), (.commitNeedsQuorum, _, _), (.followerCommitBound, _, _):

@@ -12,7 +12,7 @@ struct AllowanceOptions: ParsableArguments {
   var allow: [String] = []
 
   private static var knownNames: [String] {
-    WarningKind.all.map(\.name) + ReplayRule.all.map(\.name) + PropertyKind.all.map(\.name)
+    WarningKind.all.map(\.name) + Rule.allCases.map(\.name) + PropertyKind.all.map(\.name)
   }
 
   private var values: [String] { FailureOptions.split(allow) }
@@ -39,7 +39,7 @@ struct AllowanceOptions: ParsableArguments {
   /// - Parameter failing: the warnings and deviations that `--fail-on` selects.
   func warnOfIdleNames(failing: Set<String> = []) {
     for name in names.sorted() {
-      let rule = ReplayRule.all.first { $0.name == name }
+      let rule = Rule.allCases.first { $0.name == name }
       let property = PropertyKind(name: name)
       let isDamage = rule.flatMap { Damage($0) } != nil || property.flatMap { Damage($0) } != nil
       let isSelected = failing.contains(name) || failing.contains(ReportContext.failureName(ofStep: name))

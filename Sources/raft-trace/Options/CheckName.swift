@@ -36,7 +36,7 @@ enum CheckName {
   }
 
   /// Looks up a rule of the replay by its name in JSON, ignoring case.
-  static func rule(named name: String) -> ReplayRule? {
-    ReplayRule.all.first { $0.name.lowercased() == name.lowercased() }
+  static func rule(named name: String) -> Rule? {
+    Rule.allCases.first { $0.name.lowercased() == name.lowercased() }
   }
 }

@@ -27,7 +27,7 @@ struct FailureOptions: ParsableArguments {
   @Flag(help: "Exit with status 2 when any property was not observable, or the replay was inconclusive.")
   var strict = false
 
-  private static var names: [String] { WarningKind.all.map(\.name) + ReplayRule.all.map(\.name) }
+  private static var names: [String] { WarningKind.all.map(\.name) + Rule.allCases.map(\.name) }
 
   private static var causes: [String] { CauseTable.builtIn.causes.filter(\.isProblem).map(\.name) }
 
@@ -62,7 +62,7 @@ struct FailureOptions: ParsableArguments {
     let causes = chosen.isEmpty ? [] : Self.causes.filter { chosen.contains($0.lowercased()) }
     let named = Self.names.filter { level == "warning" || chosen.contains($0.lowercased()) }
     let (deviations, steps) =
-      chosen.contains("step") ? (ReplayRule.all.map(\.name), WarningKind.all.map(\.name)) : ([], [])
+      chosen.contains("step") ? (Rule.allCases.map(\.name), WarningKind.all.map(\.name)) : ([], [])
     return Set(
       causes.map(ReportContext.failureName(ofCause:)) + named + deviations
         + steps.map(ReportContext.failureName(ofStep:)))

@@ -44,7 +44,7 @@ struct Minimize: Subcommand {
     name: .customLong("only"),
     help: ArgumentHelp(
       "The violation to preserve. Name a property, Conformance, or a rule. (default: the first wrong step and the first damage)",
-      valueName: "name"), completion: .names(CheckName.all + ReplayRule.all.map(\.name)))
+      valueName: "name"), completion: .names(CheckName.all + Rule.allCases.map(\.name)))
   var property: String?
 
   @Option(

@@ -30,7 +30,7 @@ struct CodeTests {
     let text = try PackageFile.text(description.sourceFile)
     let repeated = try PackageFile.text(
       "Sources/RaftTraceChecker/Rules/Damage/Properties/RepeatedRules.swift")
-    let rule = ReplayRule.all.first {
+    let rule = Rule.allCases.first {
       repeated.contains("\"\(kind.name)\", repeating: [.\($0.name)]")
         || repeated.contains("\"\(kind.name)\", repeating: [.\($0.name),")
     }
@@ -67,11 +67,11 @@ struct CodeTests {
   func stepFile(_ step: RaftStep) throws {
     let rule = step.rawValue.prefix(1).lowercased() + step.rawValue.dropFirst()
     #expect(try PackageFile.text(step.sourceFile).contains(" func \(rule)("))
-    #expect(ReplayRule.all.contains { $0.step == step })
+    #expect(Rule.allCases.contains { $0.step == step })
   }
 
-  @Test("Each requirement of the replay says why breaking it matters or not", arguments: ReplayRule.all)
-  func requirementConsequence(_ requirement: ReplayRule) {
+  @Test("Each requirement of the replay says why breaking it matters or not", arguments: Rule.allCases)
+  func requirementConsequence(_ requirement: Rule) {
     #expect(requirement.harm != nil || requirement.harmlessness != nil)
   }
 

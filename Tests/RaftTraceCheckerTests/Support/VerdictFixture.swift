@@ -51,7 +51,7 @@ extension CheckReport {
   }
 
   /// The requirements that failed at the first line that the replay rejects.
-  var failedRequirements: [RuleTable] {
-    conformance?.departures.first?.nearMisses.map(\.rule.entry) ?? []
+  var failedRequirements: [Rule] {
+    conformance?.departures.first?.nearMisses.map(\.rule) ?? []
   }
 }

@@ -18,7 +18,7 @@ package struct KillMatrix: Sendable {
   package struct Refuted: Sendable {
     /// How many steps after the first wrong one; nil where no kept run is refuted.
     package var distance: Int?
-    package var requirement: ReplayRule?
+    package var requirement: Rule?
     /// Whether no kept run has more than a deviation.
     package var isDeviation: Bool
   }

@@ -64,7 +64,7 @@ struct FailingCaseWords {
     if let miss = (story.traced?.refutation ?? story.subject.refutation)?.nearMisses.first {
       return miss.rule.reference
     }
-    if failing.step.statement.isStart { return ReplayRule(of: .restartKeepsLog).reference }
+    if failing.step.statement.isStart { return Rule.restartKeepsLog.reference }
     return story.subject.violation.map { PropertyDescription($0.kind).reference }
       ?? ConformanceDescription.reference
   }

@@ -65,7 +65,7 @@ package struct ClusterRow: Sendable {
   /// The word before the summary in a table.
   package var label: String? { state?.word ?? findingName }
   /// The finding as text names it.
-  var findingName: String? { finding.map(ReplayRule.displayName(for:)) }
+  var findingName: String? { finding.map(Rule.displayName(for:)) }
 
   /// Whether the summary says no more than the first of `failures`.
   package var repeatsFailure: Bool { failures.first?.sentence.hasPrefix(summary) == true }
@@ -135,10 +135,10 @@ package struct ClusterRow: Sendable {
     isModel = result.symbols.run.kind == .model
     if standing == .violates {
       let steps = (result.report.conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.rule.name)
-      brokenRules = (finding.asList + steps).map(ReplayRule.displayName(for:)).uniqued
+      brokenRules = (finding.asList + steps).map(Rule.displayName(for:)).uniqued
       showsDamage = !result.report.damage.isEmpty
     }
-    allowedRules = result.report.allowed.map { ReplayRule.displayName(for: $0.name) }.uniqued
+    allowedRules = result.report.allowed.map { Rule.displayName(for: $0.name) }.uniqued
     guard withJSON else { return }
     json = line(
       errors: result.readErrors, notes: result.omissions.map(\.description) + run.doubts.uniqued,

@@ -14,19 +14,19 @@ extension ExplainText {
   }
 
   /// One requirement of a step, with the code that tests it.
-  package func text(rule: ReplayRule) -> String {
+  package func text(rule: Rule) -> String {
     page(about: rule.name, rule.sentence, .reference(rule.reference)) { write(rule, to: &$0) }
   }
 
   /// Adds the requirement of the replay that has the name of a property, if there is one.
   func writeRule(namedAfter kind: PropertyKind, to page: inout TextPage) {
-    guard let rule = ReplayRule.all.first(where: { $0.namingProperty == kind }) else { return }
+    guard let rule = Rule.allCases.first(where: { $0.namingProperty == kind }) else { return }
     page.blank()
     page.flow([TextSpan("In the replay", .heading), TextSpan("(JSON calls this rule \(rule.name))")])
     write(rule, to: &page)
   }
 
-  private func write(_ rule: ReplayRule, to page: inout TextPage) {
+  private func write(_ rule: Rule, to page: inout TextPage) {
     page.flow(
       [TextSpan(rule.step.rawValue, .heading), TextSpan("requires \(rule.formula)")], indent: 2, hanging: 4)
     let follower = rule.formula.contains("(j)") ? " j is a follower," : ""
@@ -50,7 +50,7 @@ extension ExplainText {
   }
 
   /// Says whether breaking the rule is a violation or a deviation, and why.
-  private func writeConsequences(of rule: ReplayRule, to page: inout TextPage) {
+  private func writeConsequences(of rule: Rule, to page: inout TextPage) {
     if let harm = rule.harm { page.flow([TextSpan("Violation:", .heading), TextSpan(harm)], hanging: 2) }
     if let tolerance = rule.tolerance {
       page.flow([TextSpan("Warning:", .heading), TextSpan(tolerance)], hanging: 2)
@@ -69,7 +69,7 @@ extension ExplainText {
     let steps = RaftStep.allCases.map(\.rawValue)
     let column = 4 + (steps.map(\.count).max() ?? 0)
     for step in steps {
-      let names = ReplayRule.all.filter { $0.step.rawValue == step }.map(\.displayName)
+      let names = Rule.allCases.filter { $0.step.rawValue == step }.map(\.displayName)
       page.entry(TextSpan(step), column: column, [TextSpan(names.joined(separator: ", "))])
     }
     page.blank()

@@ -18,7 +18,7 @@ extension StoryArgument {
     let lines = [trigger == nil ? nil : refutation.trigger?.position, refutation.position]
     let callers = lines.compactMap { $0?.caller }.uniqued.map { VisibleText.escaped(sentences.symbols[$0]) }
     code = callers.isEmpty ? nil : callers.joined(separator: ", then ")
-    if [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule.entry) { distrustsMessage = true }
+    if [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule) { distrustsMessage = true }
   }
 
   init(_ violation: Violation, _ sentences: Sentences) {
@@ -73,7 +73,7 @@ extension Comparisons {
     guard case .term(let wanted)? = miss.expected, case .term(let term)? = miss.found, term < wanted else {
       return nil
     }
-    switch miss.rule.entry {
+    switch miss.rule {
     case .termDoesNotFall, .restartKeepsTerm: return termFalls(from: wanted, to: term)
     case .higherTermIsAdopted:
       return compare(
@@ -96,7 +96,7 @@ extension Comparisons {
 
   private func ofVotes(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
     let term = refutation.shown.term
-    switch (miss.rule.entry, miss.expected, miss.found, refutation.shown) {
+    switch (miss.rule, miss.expected, miss.found, refutation.shown) {
     case (.voteIsKept, .server(let given?)?, _, .sent(let message)) where message.body.comesFromLeader:
       guard let term else { return nil }
       return compare(
@@ -124,7 +124,7 @@ extension Comparisons {
   }
 
   private func ofLogs(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
-    switch (miss.rule.entry, miss.expected, miss.found) {
+    switch (miss.rule, miss.expected, miss.found) {
     case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?):
       compare(
         .logs, earlier("\(n)'s log has reached", words(own), entry(own)),
@@ -182,7 +182,7 @@ extension Comparisons {
   private func ofCommits(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
     if case .installedSnapshot = refutation.shown { return nil }
     let committed = refutation.shown.commitIndex
-    switch (miss.rule.entry, miss.expected, miss.found) {
+    switch (miss.rule, miss.expected, miss.found) {
     case (.commitDoesNotFall, .index(let had)?, .index(let index)?) where index < had:
       return commitFalls(from: had, to: index)
     case (.commitWithinLog, .index(let last)?, .index(let index)?) where index > last:

@@ -87,7 +87,7 @@ package struct StoryMarks: Sendable {
         alternatives = words.sentences.alternatives(to: violation)
       }
       if case .refutation(let refutation) = story.subject,
-        refutation.nearMisses.first?.rule.entry == .requestShowsOwnLog
+        refutation.nearMisses.first?.rule == .requestShowsOwnLog
       {
         misstatement = refutation
       }

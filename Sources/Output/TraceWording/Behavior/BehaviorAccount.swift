@@ -106,7 +106,7 @@ package struct BehaviorAccount {
 
   /// Nil unless the violation is a missing quorum of members that the states do not show, and no damage follows.
   private var assumedMembers: String? {
-    let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(wrongStep?.rule?.entry)
+    let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(wrongStep?.rule)
     let showsMembers =
       behavior.usedVariables["configuration"] != nil || !behavior.configurationEntries.isEmpty
     let hasDamage = report.violations.contains { $0.group == group && Damage($0.kind) != nil }

@@ -20,7 +20,7 @@ extension BehaviorSentences {
   /// The rule that the step breaks, as a sentence with its reference.
   package func rule(_ step: BehaviorStory.WrongStep) -> String {
     if let violation = step.ground.violation { return sentences.explanation(of: violation).rule }
-    switch (step.ground.faulty?.fault, step.rule?.entry) {
+    switch (step.ground.faulty?.fault, step.rule) {
     case (_, .restartKeepsLog?):
       return "A server keeps its stored entries across restarts (Raft Figure 2, persistent state)."
     case (_, .truncateOnlyOnConflict?):
@@ -60,7 +60,7 @@ extension BehaviorSentences {
       return (headline, "In \(place(of: step)), \(fault)." + (explanation.isEmpty ? "" : " \(explanation)"))
     case .refuted(let refutation):
       let own = words(for: refutation, in: step.state)
-      let isLoss = step.rule?.entry == .committedNotTruncated
+      let isLoss = step.rule == .committedNotTruncated
       return (
         isLoss ? "a committed entry is lost from the log of \(sentences.name(step.server))" : own.headline,
         own.cause

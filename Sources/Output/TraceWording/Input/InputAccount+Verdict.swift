@@ -53,7 +53,7 @@ extension InputAccount {
     let parts = report.allowed.map { departure in
       let place = location(departure.first)
       let count = departure.count == 1 ? "once, at" : "\(Numerals.times(departure.count)), first at"
-      return "\(ReplayRule.displayName(for: departure.name)) (\(count) \(place))"
+      return "\(Rule.displayName(for: departure.name)) (\(count) \(place))"
     }
     return parts.isEmpty ? nil : "Allowed: \(parts.joined(separator: ", "))."
   }

@@ -12,8 +12,8 @@ extension BrokenRule {
     return sentences.words(for: fault, by: refutation.server, in: term).cause
   }
 
-  var form: (RuleTable, ReplayValue?, ReplayValue?, Statement) {
-    (miss.rule.entry, miss.expected, miss.found, refutation.shown)
+  var form: (Rule, ReplayValue?, ReplayValue?, Statement) {
+    (miss.rule, miss.expected, miss.found, refutation.shown)
   }
 
   private var ofTerms: String? {

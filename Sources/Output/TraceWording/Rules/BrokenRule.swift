@@ -22,7 +22,7 @@ struct BrokenRule {
   var headline: String {
     let deed = refutation.fault.flatMap { sentences.deed(of: $0, in: refutation.termOfFault) }
     return deed.map { "\(n) \($0)" } ?? specialHeadline
-      ?? sentences.headline(miss.rule.entry, by: refutation.server)
+      ?? sentences.headline(miss.rule, by: refutation.server)
   }
 
   private var specialHeadline: String? {
@@ -87,7 +87,7 @@ struct BrokenRule {
 
   /// The two explanations of a step, if the messages do not show which holds.
   var alternatives: String? {
-    switch (miss.rule.entry, refutation.shown) {
+    switch (miss.rule, refutation.shown) {
     case (.requestShowsOwnLog, _) where precedesSecondCampaign: nil
     case (.requestShowsOwnLog, _) where understatesLastTerm:
       "Either only the request has the wrong term, as after a compaction, or \(n) compares other logs with that term too."

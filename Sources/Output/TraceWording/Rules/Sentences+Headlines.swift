@@ -12,7 +12,7 @@ extension Sentences {
   }
 
   /// The usual way to break a rule; `BrokenRule.headline` has the others.
-  func headline(_ rule: RuleTable, by server: ServerID) -> String {
+  func headline(_ rule: Rule, by server: ServerID) -> String {
     "\(name(server)) \(deed(breaking: rule))"
   }
 
@@ -39,7 +39,7 @@ extension Sentences {
     }
   }
 
-  func deed(breaking rule: RuleTable) -> String {
+  func deed(breaking rule: Rule) -> String {
     switch rule {
     case .termDoesNotFall: "went back to an earlier term"
     case .termIsExplained: "raised its term without a message or a campaign"

@@ -51,7 +51,7 @@ package struct DeviationSentences {
   package var advice: String? {
     // That rule's parameter also excuses every loss of a server's state.
     let condition =
-      deviation.rule.entry == .matchDoesNotFall
+      deviation.rule == .matchDoesNotFall
       ? "servers may return with empty disks" : "this is intended"
     return deviation.dialect.map { "If \(condition), pass --dialect \($0)." }
   }

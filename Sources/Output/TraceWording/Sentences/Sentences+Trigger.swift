@@ -5,7 +5,7 @@ import TraceFormat
 extension Sentences {
   /// What the message on which the server probably acted has to do with the rule; nil if it explains nothing.
   package func trigger(of refutation: Refutation) -> String? {
-    guard let trigger = refutation.trigger, let rule = refutation.nearMisses.first?.rule.entry else {
+    guard let trigger = refutation.trigger, let rule = refutation.nearMisses.first?.rule else {
       return nil
     }
     let place = "line \(symbols.located(trigger.position).line)" + caller(of: trigger.position)

@@ -47,7 +47,7 @@ enum TesterMessages {
   ]
 
   /// The rules whose unproven breach would explain a message.
-  static func suspectedRules(for message: String) -> [RuleTable] {
+  static func suspectedRules(for message: String) -> [Rule] {
     if message.contains("apply out of order") { return [.appliedInOrder] }
     return differentCommands.contains { message.contains($0) } ? [.acceptNeedsPrevious] : []
   }

@@ -125,7 +125,7 @@ extension RunStory {
     let rules = failed.compactMap(\.testerMessage).flatMap(TesterMessages.suspectedRules(for:))
     return report.conformance?.suspects.first { suspect in
       (report.groups <= 1 || failed.contains { $0.group == suspect.group })
-        && suspect.nearMisses.contains { rules.contains($0.rule.entry) }
+        && suspect.nearMisses.contains { rules.contains($0.rule) }
     }
   }
 
@@ -142,7 +142,7 @@ extension RunStory {
     }
     cause = explanation.cause.map { .init(text: $0, isCertain: false) }
     rule = explanation.rule
-    if suspect.nearMisses.first?.rule.entry == .acceptNeedsPrevious {
+    if suspect.nearMisses.first?.rule == .acceptNeedsPrevious {
       advice = "A heartbeat needs the consistency check of prevLogIndex and prevLogTerm too."
     }
   }

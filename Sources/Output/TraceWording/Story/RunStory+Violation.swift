@@ -183,8 +183,8 @@ extension ViolationStory {
   fileprivate var refutation: Refutation? { subject.refutation }
   fileprivate var clash: Clash? { subject.violation?.clash }
 
-  fileprivate func breaks(_ rule: RuleTable) -> Bool {
-    refutation?.nearMisses.first?.rule.entry == rule
+  fileprivate func breaks(_ rule: Rule) -> Bool {
+    refutation?.nearMisses.first?.rule == rule
   }
 
   /// Whether a line of the proof states where a log ends, which a reader must otherwise gather from its appends.

@@ -32,7 +32,7 @@ extension Sentences {
   private func explanation(of faulty: FaultyStep, isCertain: Bool) -> RuleSentences {
     let ownDeed = deed(of: faulty.fault, in: faulty.term)
     let subject = name(faulty.step.server) + (isCertain ? "" : " probably")
-    let rule = ReplayRule(of: faulty.rule)
+    let rule = faulty.rule
     return RuleSentences(
       headline: "\(subject) \(ownDeed ?? deed(breaking: faulty.rule))", cause: words(for: faulty).cause,
       rule: RuleSentences.rule(rule.sentence, rule.reference))

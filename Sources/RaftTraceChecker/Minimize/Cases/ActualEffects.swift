@@ -11,12 +11,12 @@ struct ActualEffects {
     self.record = record
     given = setting.given
 
-    let rules: [RuleTable?] = [
+    let rules: [Rule?] = [
       .commitNeedsQuorum, .commitNeedsCurrentTerm, .commitWithinLog, .commitNeedsCause,
     ]
     let properties: [PropertyKind?] = [.commitQuorum, .commitCurrentTerm, .commitLeLast]
     isAboutCommit =
-      rules.contains(record.miss?.rule.entry) || properties.contains(story.subject.violation?.kind)
+      rules.contains(record.miss?.rule) || properties.contains(story.subject.violation?.kind)
   }
 
   /// The lowest term that the server has after the step.
@@ -59,7 +59,7 @@ struct ActualEffects {
     guard let miss = record.miss, let follower = miss.follower, case .index(let index)? = miss.found else {
       return nil
     }
-    switch miss.rule.entry {
+    switch miss.rule {
     case .matchWasAcknowledged, .matchWithinLog: return [.matchAtLeast(follower, index)]
     case .matchDoesNotFall: return [.matchAtMost(follower, index)]
     default: return []

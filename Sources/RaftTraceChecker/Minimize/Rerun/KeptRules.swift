@@ -8,7 +8,7 @@ struct KeptRules {
   /// The violations that the trace does have; every other rule counts as kept.
   private let violated: Set<ViolationTarget>
   /// Every requirement that a line fails, including those of steps other than the closest one, and deviations.
-  private let unmet: Set<ReplayRule>
+  private let unmet: Set<Rule>
 
   init(_ report: CheckReport) {
     violated = Set(ViolationTarget.all(of: report))

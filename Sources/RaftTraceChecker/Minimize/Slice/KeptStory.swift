@@ -7,7 +7,7 @@ struct KeptStory {
     /// A loss of state in a server's log is marked too, although it is no `Fault`.
     let markedLines: Set<SourcePosition>
     let blame: Story.Blame
-    let rule: RuleTable?
+    let rule: Rule?
     /// An excerpt with other values could state a count that is false of the original.
     let values: RuleFault?
     let miss: NearMiss?

@@ -1,7 +1,7 @@
 /// Collects a replay's deviations: for each rule and dialect parameter, the first lines and the number of all.
 struct DeviationTally {
   private struct Entry {
-    let rule: ReplayRule
+    let rule: Rule
     let parameter: String?
     var lines: [Refutation] = []
     var counts: [ServerID: Int] = [:]

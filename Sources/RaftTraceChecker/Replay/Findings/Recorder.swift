@@ -33,13 +33,13 @@ final class Recorder: EventReader {
   func tested() { findings.result.facts += 1 }
 
   /// Counts a tested requirement, also for the property that repeats it.
-  func tested(_ rule: RuleTable) {
+  func tested(_ rule: Rule) {
     tested()
     credit(rule)
   }
 
   /// Counts a test only for the property.
-  func credit(_ rule: RuleTable, restsOnWriting: Bool = false) {
+  func credit(_ rule: Rule, restsOnWriting: Bool = false) {
     if restsOnWriting {
       findings.writtenTestCounts[rule.number] += 1
     } else {

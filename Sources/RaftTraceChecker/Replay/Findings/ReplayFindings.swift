@@ -10,11 +10,11 @@ struct ReplayFindings {
   var unexplained = FindingSample<Refutation>()
   var deviations = DeviationTally()
   /// For some rules, the latest step that probably breaks it.
-  var suspects: [RuleTable: Refutation] = [:]
-  /// By `RuleTable.number`, how often a rule was tested for the property that repeats it.
-  var testCounts = [Int](repeating: 0, count: RuleTable.allCases.count)
+  var suspects: [Rule: Refutation] = [:]
+  /// By `Rule.number`, how often a rule was tested for the property that repeats it.
+  var testCounts = [Int](repeating: 0, count: Rule.allCases.count)
   /// The further tests that read the trace as written.
-  var writtenTestCounts = [Int](repeating: 0, count: RuleTable.allCases.count)
+  var writtenTestCounts = [Int](repeating: 0, count: Rule.allCases.count)
   /// The latest line that lacked a step.
   var lastRejected: SourcePosition?
   private(set) var inputsWithMissingLines: Set<Int> = []
@@ -53,7 +53,7 @@ struct ReplayFindings {
   }
 }
 
-extension RuleTable {
+extension Rule {
   /// Its place in `allCases`; hashing its name for each event would be costly.
   var number: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
 }

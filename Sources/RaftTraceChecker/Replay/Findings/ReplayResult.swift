@@ -1,7 +1,7 @@
 /// What the replay has proven when the trace ends.
 package struct ReplayResult {
   /// For some rules, the deviation that the same defect causes.
-  private static let milderForms: [RuleTable: RuleTable] = [
+  private static let milderForms: [Rule: Rule] = [
     .requestShowsOwnLog: .requestShowsOwnLog, .appliedInOrder: .appliedInOrder, .voteIsKept: .voteIsKept,
     .termDoesNotFall: .responseOfRequestTerm, .higherTermIsAdopted: .responseOfRequestTerm,
   ]
@@ -21,7 +21,7 @@ package struct ReplayResult {
   private var proven: [PendingRefutation] = []
   private var unexplained: [Refutation]
 
-  package func testCount(of rule: RuleTable) -> Int {
+  package func testCount(of rule: Rule) -> Int {
     testCounts[rule.number] + (writtenTestCounts?[rule.number] ?? 0)
   }
 
@@ -64,7 +64,7 @@ package struct ReplayResult {
     // A deviation is not called harmless once one like it has done harm.
     let harmful = Set(proven.filter { !$0.isDirect }.compactMap { Self.milderForms[$0.refutation.firstRule] })
     conformance.removeDeviations { harmful.contains($0.firstRule) }
-    conformance.suspects = RuleTable.allCases.compactMap { found.suspects[$0] }
+    conformance.suspects = Rule.allCases.compactMap { found.suspects[$0] }
     if found.partial.events > 0 {
       let open = unexplained.filter { $0.hasDistinctServers(replay.symbols) }
       conformance.partial = found.partial
@@ -99,7 +99,7 @@ package struct ReplayResult {
   }
 
   /// Counts their tests for a property; the replay's own tests are mostly of the same steps.
-  package mutating func credit(_ rule: RuleTable, _ count: Int) {
+  package mutating func credit(_ rule: Rule, _ count: Int) {
     testCounts[rule.number] += max(0, count - testCount(of: rule))
   }
 
@@ -156,7 +156,7 @@ package struct ReplayResult {
         all.append(line)
         continue
       }
-      let isRepeated = last.nearMisses.contains { $0.rule.entry == line.firstRule }
+      let isRepeated = last.nearMisses.contains { $0.rule == line.firstRule }
       if !isRepeated { all[all.count - 1].nearMisses += line.nearMisses }
     }
     // A bound may blame an earlier line than the one that exposes it.
@@ -167,7 +167,7 @@ package struct ReplayResult {
 }
 
 extension Refutation {
-  package var firstRule: RuleTable { nearMisses[0].rule.entry }
+  package var firstRule: Rule { nearMisses[0].rule }
 
   /// Whether its server has a name of its own, and the two servers that it tells apart are two.
   ///

@@ -6,7 +6,7 @@ extension Findings {
     if let need = replay.conformance.unusedEvidence.compactMap({ need(after: $0, names.symbols) }).first {
       retract(facts, forWantOf: need)
     }
-    if let doubted = replay.doubtedSteps.first(where: { $0.step.nearMisses.first?.rule.entry == rule }) {
+    if let doubted = replay.doubtedSteps.first(where: { $0.step.nearMisses.first?.rule == rule }) {
       retract(facts, forWantOf: doubted.reason.rawValue)
     }
     var known: Set<SourcePosition> = []

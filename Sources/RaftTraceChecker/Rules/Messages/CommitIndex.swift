@@ -88,7 +88,7 @@ final class CommitIndex: EventReader {
 
   private func refuteCommit(_ commit: LogIndex, _ miss: NearMiss) {
     // A line without the end of the log needs the one that showed it.
-    let needsEnd = miss.rule.entry == .commitWithinLog && !state.lastLogIndex.isKnown
+    let needsEnd = miss.rule == .commitWithinLog && !state.lastLogIndex.isKnown
     let end = needsEnd ? carried.log.last?.proof.last : nil
     // Of a leader's messages, only an acknowledgement can cause a commit.
     let isCause = implied.role != .leader || handling.cause?.value.body.type == .appendEntriesResponse

@@ -80,7 +80,7 @@ final class Progress: EventReader {
   }
 
   private func brokenBound(of match: LogIndex, for follower: ServerID, earlier: LogIndex?, _ k: Int) -> (
-    RuleTable, LogIndex
+    Rule, LogIndex
   )? {
     if let earlier, match < earlier {
       // The follower may have a new disk, or may have been added again in a change that the trace does not show.

@@ -219,7 +219,7 @@ final class Terms: EventReader {
     // Each further response in that state would repeat the finding.
     guard refutedTerm != entered.term else { return }
     refutedTerm = entered.term
-    let rule: RuleTable = entered.isShown ? .termDoesNotFall : .higherTermIsAdopted
+    let rule: Rule = entered.isShown ? .termDoesNotFall : .higherTermIsAdopted
     recorder.tested(rule)
     let miss = NearMiss(of: rule, expected: .term(entered.term), found: .term(term))
     let found = recorder.finding(sentStatement, miss, because: [entered.witness]).triggered(by: request)

@@ -82,7 +82,7 @@ package struct FaultyStep: Hashable, Sendable {
   }
 
   /// The rule about restarts also applies where no line marks one.
-  package var rule: RuleTable {
+  package var rule: Rule {
     guard seemsRestarted else { return fault.rule }
     return fault.rule == .voteIsKept ? .restartKeepsVote : .restartKeepsLog
   }

@@ -28,7 +28,7 @@ struct StepCheck {
   /// The first step that was dropped, although it could have decided the verdict.
   private(set) var unjudged: UnjudgedLine?
 
-  private var testCounts: [RuleTable: Int] = [:]
+  private var testCounts: [Rule: Int] = [:]
 
   /// - Parameter replayed: gets the proofs, and the counts of the tests.
   init(_ records: some Sequence<TermRecord>, beside replayed: inout ReplayResult, _ symbols: TraceSymbols) {
@@ -153,12 +153,12 @@ struct StepCheck {
   private mutating func credit(_ findings: StepFindings, _ judge: RecordJudge) {
     let kinds = judge.record.kinds
     for (aspect, rule) in [
-      (RecordJudge.Aspect.vote, RuleTable.voteLogUpToDate), (.commitTerm, .commitNeedsCurrentTerm),
+      (RecordJudge.Aspect.vote, Rule.voteLogUpToDate), (.commitTerm, .commitNeedsCurrentTerm),
     ] {
       guard let count = findings.counts[aspect] else { continue }
       testCounts[rule, default: 0] += count.supported
     }
-    let quorums: [(RecordJudge.Aspect, RuleTable, UnusedEvidence.Reason, hasReplies: Bool)] = [
+    let quorums: [(RecordJudge.Aspect, Rule, UnusedEvidence.Reason, hasReplies: Bool)] = [
       (.election, .leaderHasVotes, .uncountedVotes, kinds.hasVoteReplies),
       (.commitQuorum, .commitNeedsQuorum, .uncountedCopies, kinds.hasAcknowledgements),
     ]

@@ -64,7 +64,7 @@ struct StepFindings {
     open.sort {
       isContradicted($0.step) == isContradicted($1.step) ? $0.step.precedes($1.step) : isContradicted($0.step)
     }
-    var rules: Set<RuleTable> = []
+    var rules: Set<Rule> = []
     let declaring = judge.assuming(.declarable)
     for (step, aspect) in open where rules.insert(step.fault.rule).inserted {
       // Many leaders print a commit only at their next step, and their authors would still give the promise.

@@ -40,7 +40,7 @@ struct Chain {
   /// - Parameters:
   ///   - rule: the rule that the finding breaks.
   ///   - link: the finding with which the chain begins.
-  func outranks(_ other: SourcePosition, breaking rule: RuleTable?, with link: Refutation?) -> Bool {
+  func outranks(_ other: SourcePosition, breaking rule: Rule?, with link: Refutation?) -> Bool {
     let isProven = cause.isCertain || link != nil
     if order.isLater(other, than: line) {
       let followsDamage = damage.witnesses.allSatisfy { order.isLater(other, than: $0.position) }
@@ -83,5 +83,5 @@ struct Chain {
 
 extension Refutation {
   /// Whether a correct server takes the step when it obeys a leader that should not have been elected.
-  var isSymptom: Bool { nearMisses.allSatisfy { $0.rule.entry == .committedNotTruncated } }
+  var isSymptom: Bool { nearMisses.allSatisfy { $0.rule == .committedNotTruncated } }
 }

@@ -35,7 +35,7 @@ extension CheckReport {
 
   /// Whether a finding that is wrong in itself leaves its place to the chain.
   private func givesWay(
-    _ line: SourcePosition, breaking rule: RuleTable?, to chain: Chain, _ link: Refutation?
+    _ line: SourcePosition, breaking rule: Rule?, to chain: Chain, _ link: Refutation?
   ) -> Bool {
     faultyStep(at: line, in: chain.damage.group) != nil || chain.outranks(line, breaking: rule, with: link)
   }

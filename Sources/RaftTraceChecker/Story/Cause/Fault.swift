@@ -12,7 +12,7 @@ package struct Fault: Sendable {
   }
 
   package let proof: Proof
-  package let rule: RuleTable
+  package let rule: Rule
   package let step: Witness
   /// Nil if the rule is none of the six, or if only the proof has the values.
   package let values: RuleFault?
@@ -27,7 +27,7 @@ package struct Fault: Sendable {
     guard let miss = refutation.nearMisses.first else { return nil }
     let recorded = report.faultyStep(at: refutation.position, in: refutation.group)
     proof = recorded.map(Proof.recorded) ?? .replayed(refutation)
-    rule = miss.rule.entry
+    rule = miss.rule
     step = refutation.witness
     values = refutation.fault
     isCertain = true

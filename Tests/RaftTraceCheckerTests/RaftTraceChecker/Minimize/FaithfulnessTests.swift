@@ -163,7 +163,7 @@ struct FaithfulnessTests {
     at location: SourceLocation = #_sourceLocation
   ) {
     func names(_ report: CheckReport) -> Set<String> {
-      let requirements = (report.conformance?.departures ?? []).flatMap(\.nearMisses).map(\.rule.entry)
+      let requirements = (report.conformance?.departures ?? []).flatMap(\.nearMisses).map(\.rule)
       return Set(report.violations.map(\.kind.name) + requirements.map(\.rawValue))
     }
     let report = minimization.result.check(symbols: symbols)

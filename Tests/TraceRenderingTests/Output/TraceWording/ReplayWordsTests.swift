@@ -53,8 +53,8 @@ struct ReplayWordsTests {
 
   @Test(
     "every requirement is described on a page, with its step and its source file",
-    arguments: ReplayRule.all)
-  func explanation(requirement: ReplayRule) {
+    arguments: Rule.allCases)
+  func explanation(requirement: Rule) {
     let text = ExplainText().text(rule: requirement)
     let words = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.hasPrefix("\(requirement.name) – \(requirement.sentence) (\(requirement.reference)) "))
@@ -67,8 +67,8 @@ struct ReplayWordsTests {
   @Test("the explanation of the replay names every requirement once")
   func conformance() {
     let words = ExplainText().conformance.split { $0.isWhitespace || $0 == "," }
-    for requirement in RuleTable.allCases {
-      #expect(words.count { $0 == ReplayRule.displayName(for: requirement.rawValue) } == 1, "\(requirement)")
+    for requirement in Rule.allCases {
+      #expect(words.count { $0 == Rule.displayName(for: requirement.rawValue) } == 1, "\(requirement)")
     }
     #expect(ExplainText().conformance.split(separator: "\n").allSatisfy { $0.count <= 80 })
   }

@@ -8,7 +8,7 @@ struct RuleSentencesTests {
   private static let line = SourcePosition(file: FileID(0), line: 1)
 
   private func words(
-    _ rule: RuleTable, _ expected: ReplayValue? = nil, _ found: ReplayValue? = nil,
+    _ rule: Rule, _ expected: ReplayValue? = nil, _ found: ReplayValue? = nil,
     _ shown: Statement = .stopped
   ) -> RuleSentences {
     Cast().sentences.explanation(
@@ -27,8 +27,8 @@ struct RuleSentencesTests {
     }
   }
 
-  @Test("every rule has a headline, a cause with its values, and a reference", arguments: RuleTable.allCases)
-  func rule(rule: RuleTable) {
+  @Test("every rule has a headline, a cause with its values, and a reference", arguments: Rule.allCases)
+  func rule(rule: Rule) {
     let entry = ReplayValue.position(LogPosition(term: Term(3), index: LogIndex(7)))
     let values: [(ReplayValue, ReplayValue)] = [
       (.term(Term(4)), .term(Term(3))), (.index(LogIndex(4)), .index(LogIndex(7))), (.term(Term(4)), entry),
@@ -46,7 +46,7 @@ struct RuleSentencesTests {
 
   @Test("no two rules have the same headline")
   func distinct() {
-    #expect(Set(RuleTable.allCases.map { words($0).headline }).count == RuleTable.allCases.count)
+    #expect(Set(Rule.allCases.map { words($0).headline }).count == Rule.allCases.count)
   }
 
   @Test("every contradiction has whole sentences", arguments: ClashSample.all)

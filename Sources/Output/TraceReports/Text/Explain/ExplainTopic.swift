@@ -7,12 +7,12 @@ package enum ExplainTopic: Hashable, Sendable {
   case property(PropertyKind)
   case conformance
   case printing
-  case rule(ReplayRule)
+  case rule(Rule)
   case other(Explanation)
 
   /// Every topic; several may share a name: `transfer` is a feature of the model and a reason in `stats`.
   package static let all: [ExplainTopic] =
-    PropertyKind.all.map(property) + [.conformance, .printing] + ReplayRule.all.map(rule)
+    PropertyKind.all.map(property) + [.conformance, .printing] + Rule.allCases.map(rule)
     + [
       ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
       WarningExplanations.all, HistoryExplanations.all, OutcomeExplanations.all,

@@ -19,7 +19,7 @@ enum ReportExplanations {
       "A deviation is a warning and never changes the verdict. With --fail-on warning it makes check exit with status 1. The report names the --dialect parameter that accepts it, if there is one.",
       "The report says whether the step can break safety, which means Figure 3 of the paper and reads that use no lease.",
       "These rules have deviations: "
-        + ReplayRule.all.filter(\.hasDeviations).map(\.name).joined(separator: ", ") + ".",
+        + Rule.allCases.filter(\.hasDeviations).map(\.name).joined(separator: ", ") + ".",
     ], source: ManualPage.verdicts)
 
   private static let guess = Explanation(
@@ -47,7 +47,7 @@ enum ReportExplanations {
 
   private static func explanation(of step: RaftStep) -> Explanation {
     var paragraphs = ["A step of Raft. In a complete trace, check tests these rules for it:"]
-    paragraphs += ReplayRule.all.filter { $0.step == step }.map { "\($0.name): \($0.sentence)." }
+    paragraphs += Rule.allCases.filter { $0.step == step }.map { "\($0.name): \($0.sentence)." }
     paragraphs.append("The model's version of the step, which check does not run, is in \(step.sourceFile).")
     return Explanation(
       name: step.rawValue, sentence: step.sentence, paragraphs: paragraphs,

@@ -45,12 +45,12 @@ struct LogReplayTests {
   ///
   /// - Parameter later: the violations that follow a deviation.
   private func expect(
-    _ lines: [String], lacks step: LoggedStep, _ requirement: RuleTable,
-    later: [RuleTable] = [],
+    _ lines: [String], lacks step: LoggedStep, _ requirement: Rule,
+    later: [Rule] = [],
     table: FormatTable = FormatTable(), sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let isHarmless =
-      ReplayRule(of: requirement).harm == nil
+      requirement.harm == nil
       || [.termIsExplained, .candidateRaisesTerm].contains(requirement)
     let expected = (later.map(\.rawValue)) + [(isHarmless ? "deviation from " : "") + requirement.rawValue]
     let cautious = try check(lines, isWhole: false, table: table)
@@ -78,12 +78,12 @@ struct LogReplayTests {
     "Each missing line is reported once, as the step that it showed",
     arguments: TestScale.sample(
       [
-        (4, LoggedStep.termChange, RuleTable.termIsExplained), (5, .vote, .voteIsAsked),
+        (4, LoggedStep.termChange, Rule.termIsExplained), (5, .vote, .voteIsAsked),
         (9, .voteResponse, .leaderHasVotes),
         (10, .becomeLeader, .senderIsLeader), (12, .becomeFollower, .campaignerIsFollowerOrCandidate),
         (15, .becomeFollower, .candidateYieldsToLeader),
       ], quick: 2))
-  func missingLine(number: Int, step: LoggedStep, requirement: RuleTable) throws {
+  func missingLine(number: Int, step: LoggedStep, requirement: Rule) throws {
     try expect(without(number), lacks: step, requirement)
   }
 

@@ -9,10 +9,10 @@ struct ReplayAnswerTests {
     #"{"format":"raft-trace","version":1,"dialect":{"isComplete":true,"isOrdered":true,"showsMessages":true}}"#
 
   /// The requirements that lines do not meet, in their order.
-  private func unmet(_ lines: [String]) throws -> [RuleTable] {
+  private func unmet(_ lines: [String]) throws -> [Rule] {
     let text = ([Self.header] + lines).joined(separator: "\n") + "\n"
     let trace = try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "t.ndjson")])
-    return trace.check().conformance?.refutations.compactMap(\.nearMisses.first?.rule.entry) ?? []
+    return trace.check().conformance?.refutations.compactMap(\.nearMisses.first?.rule) ?? []
   }
 
   private func start(_ server: String, term: Int, vote: String = "null", last: Int = 0) -> String {

@@ -5,13 +5,13 @@ import TraceFormat
 
 @Suite("Messages that are sent later than they were created, and lines logged meanwhile")
 struct ReplayQueueTests {
-  private func unmet(_ divergences: String = "", _ lines: String...) throws -> [RuleTable] {
+  private func unmet(_ divergences: String = "", _ lines: String...) throws -> [Rule] {
     let header =
       #"{"format":"raft-trace","version":1,"dialect":{"isComplete":true,"showsMessages":true,"#
       + #""divergences":[\#(divergences)]}}"#
     let text = ([header] + lines).joined(separator: "\n") + "\n"
     let trace = try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "t.ndjson")])
-    return trace.check().conformance?.departures.compactMap(\.nearMisses.first?.rule.entry) ?? []
+    return trace.check().conformance?.departures.compactMap(\.nearMisses.first?.rule) ?? []
   }
 
   private func request(_ event: String, from: String, to: String, term: Int) -> String {

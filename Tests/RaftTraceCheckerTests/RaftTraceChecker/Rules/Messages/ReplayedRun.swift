@@ -125,7 +125,7 @@ func expectConforms(
   guard let first = result?.departures.first else { return }
   if let folder = ProcessInfo.processInfo.environment["ALARMS"] {
     let file =
-      "\(folder)/\(first.nearMisses[0].rule.entry)-\(name.filter { $0.isLetter || $0.isNumber }).ndjson"
+      "\(folder)/\(first.nearMisses[0].rule)-\(name.filter { $0.isLetter || $0.isNumber }).ndjson"
     try? Data(run.refutedBeginning().written()).write(to: URL(filePath: file))
   }
   Issue.record(

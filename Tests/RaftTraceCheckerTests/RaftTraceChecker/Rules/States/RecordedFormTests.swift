@@ -11,7 +11,7 @@ struct RecordedFormTests {
   private static let committed = begun + "a =11; b =11; a !2;"
   private static let forked = begun + "a =11; c C2; b F2 >c; c L2; c =12; a F2;"
 
-  private static let damaged: [(RuleTable, String)] = [
+  private static let damaged: [(Rule, String)] = [
     (.voteIsKept, "a C1; c C1; b F1 >a; a L1; *b >c; c L1"),
     (.restartKeepsVote, "a C1; c C1; b F1 >a; a L1; *b R >; b >c; c L1"),
     (.voteLogUpToDate, committed + "c C2; *b F2 >c; c L2; c =12; a F2; a =12"),
@@ -31,7 +31,7 @@ struct RecordedFormTests {
   ]
 
   @Test(arguments: TestScale.sample(damaged), SketchedRun.Form.allCases)
-  func `Damage is traced to its wrong step`(fault: (rule: RuleTable, sketch: String), form: SketchedRun.Form)
+  func `Damage is traced to its wrong step`(fault: (rule: Rule, sketch: String), form: SketchedRun.Form)
     throws
   {
     let run = SketchedRun(fault.sketch, as: form)
@@ -42,7 +42,7 @@ struct RecordedFormTests {
     #expect(run.wrongLines.contains(result.symbols.describe(cause.step.position)))
   }
 
-  private static let harmless: [(RuleTable, String)] = [
+  private static let harmless: [(Rule, String)] = [
     (.voteLogUpToDate, begun + "a =11; b =11; c C2; *b F2 >c"),
     (.leaderHasVotes, begun + "a F1; a C2; b F2; b >a; c C2; *c L2"),
     (.commitNeedsQuorum, begun + "a =11; *a !2; b C2; c C2"),
@@ -51,7 +51,7 @@ struct RecordedFormTests {
 
   @Test(arguments: TestScale.sample(harmless), SketchedRun.Form.allCases)
   func `Declarations turn a suspicion into a proof`(
-    fault: (rule: RuleTable, sketch: String), form: SketchedRun.Form
+    fault: (rule: Rule, sketch: String), form: SketchedRun.Form
   ) throws {
     let run = SketchedRun(fault.sketch, as: form)
     let suspicion = try #require(run.check().report.suspicion)

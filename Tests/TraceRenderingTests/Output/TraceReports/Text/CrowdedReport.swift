@@ -53,9 +53,9 @@ struct CrowdedReport {
 
   private mutating func refutation() -> Refutation {
     let shown = lines(1)[0]
-    let requirements: [RuleTable] = [.followerCommitBound, .voteIsKept]
+    let requirements: [Rule] = [.followerCommitBound, .voteIsKept]
     let nearest = NearMiss(
-      of: RuleTable.installKeepsWhatFollows, expected: .index(LogIndex(1 << 40)),
+      of: Rule.installKeepsWhatFollows, expected: .index(LogIndex(1 << 40)),
       found: .index(LogIndex(6)))
     return Refutation(
       group: TraceSymbols.defaultGroup, server: shown.server, position: shown.position,

@@ -19,7 +19,7 @@ struct ExplainTopicTests {
   }
 
   private static let catalogues: [[String]] = [
-    PropertyKind.all.map(\.name), ReplayRule.all.map(\.displayName), RaftStep.allCases.map(\.rawValue),
+    PropertyKind.all.map(\.name), Rule.allCases.map(\.displayName), RaftStep.allCases.map(\.rawValue),
     ClashSample.all.map(\.clash.name),
     names(CheckLayer.self), InvariantCatalogue.all.map { $0.name }, MutationCatalogue.all.map { $0.name },
     names(SometimesCondition.self), names(ModelFeature.self), names(TutorialProperty.self),
@@ -57,9 +57,9 @@ struct ExplainTopicTests {
     }
   }
 
-  @Test("A requirement names the files that check it", arguments: ReplayRule.all)
-  func requirementSource(_ rule: ReplayRule) throws {
-    let files = try Set(ReplayRule.all.map(\.sourceFile)).filter {
+  @Test("A requirement names the files that check it", arguments: Rule.allCases)
+  func requirementSource(_ rule: Rule) throws {
+    let files = try Set(Rule.allCases.map(\.sourceFile)).filter {
       try PackageFile.text($0).replacing("recorder.credit(.", with: "").contains(".\(rule.name)")
     }
     #expect(files == [rule.sourceFile])
@@ -87,8 +87,8 @@ struct ExplainTopicTests {
     #expect(ExplainTopic.names(similarTo: "VoteDurably") == ["VoteDurable"])
   }
 
-  @Test("Both spellings of a rule give one page, which has its formula", arguments: ReplayRule.all)
-  func onePage(_ rule: ReplayRule) {
+  @Test("Both spellings of a rule give one page, which has its formula", arguments: Rule.allCases)
+  func onePage(_ rule: Rule) {
     let words = text(rule.name).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(text(rule.name) == text(rule.displayName))
     #expect(words.hasPrefix("\(rule.displayName) – "))

@@ -116,7 +116,7 @@ struct MinimizationTextTests {
   @Test("describes the target, and only names the other violated properties")
   func others() {
     var fixture = MinimizationFixture()
-    fixture.target = .step(ReplayRule(of: .voteIsKept))
+    fixture.target = .step(.voteIsKept)
     #expect(fixture.text.contains("\nAlso violated: ElectionSafety\n"))
     #expect(!MinimizationFixture().text.contains("Also violated"))
   }

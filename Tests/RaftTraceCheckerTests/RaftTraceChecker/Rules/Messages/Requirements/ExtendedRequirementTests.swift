@@ -161,7 +161,7 @@ struct ExtendedRequirementTests {
 
   @Test("Every rule that needs volatile state has a pair of traces")
   func complete() {
-    #expect(Self.pairs.map(\.description) == ReplayRule.all.filter(\.needsVolatileState).map(\.name))
+    #expect(Self.pairs.map(\.description) == Rule.allCases.filter(\.needsVolatileState).map(\.name))
   }
 
   @Test("Only the last of the wrong lines is rejected, and none of the right ones", arguments: pairs)

@@ -3,12 +3,12 @@ import TraceFormat
 
 /// A trace whose last line fails a requirement of the replay, and the nearest one that fails none.
 struct RequirementPair: Sendable, CustomStringConvertible {
-  let requirement: RuleTable
+  let requirement: Rule
   let refuted: @Sendable (inout ServerStory) -> Void
   let conforming: @Sendable (inout ServerStory) -> Void
 
   init(
-    _ requirement: RuleTable, refuted: @escaping @Sendable (inout ServerStory) -> Void,
+    _ requirement: Rule, refuted: @escaping @Sendable (inout ServerStory) -> Void,
     conforming: @escaping @Sendable (inout ServerStory) -> Void
   ) {
     self.requirement = requirement

@@ -7,11 +7,11 @@ import TraceFormat
 @Suite("Each requirement of the replay rejects a step that fails it, and accepts a similar valid step")
 struct RequirementTests {
   /// The requirements whose pair shows the harmless one of their forms.
-  private static let harmlessForms: [RuleTable] = [.termIsExplained, .candidateRaisesTerm]
+  private static let harmlessForms: [Rule] = [.termIsExplained, .candidateRaisesTerm]
 
   @Test("Every rule up to `messageWasSent` has its pair of traces; the others have suites of their own")
   func complete() {
-    let rules = RuleTable.allCases.prefix { $0 != .messageWasSent } + [.messageWasSent]
+    let rules = Rule.allCases.prefix { $0 != .messageWasSent } + [.messageWasSent]
     #expect(RequirementPair.all.map(\.requirement) == Array(rules))
   }
 
@@ -22,9 +22,9 @@ struct RequirementTests {
     let result = try #require(conformance(story.trace))
     let refutation = try #require(result.departures.first)
     let isHarmless =
-      ReplayRule(of: pair.requirement).harm == nil || Self.harmlessForms.contains(pair.requirement)
+      pair.requirement.harm == nil || Self.harmlessForms.contains(pair.requirement)
     #expect(result.refutationCount == (isHarmless ? 0 : 1) && result.deviationCount == (isHarmless ? 1 : 0))
-    #expect(refutation.nearMisses.contains { $0.rule.entry == pair.requirement }, "\(refutation.nearMisses)")
+    #expect(refutation.nearMisses.contains { $0.rule == pair.requirement }, "\(refutation.nearMisses)")
     #expect(refutation.position == story.trace.events.last?.position)
   }
 

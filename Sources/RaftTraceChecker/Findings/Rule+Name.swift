@@ -1,10 +1,10 @@
-extension ReplayRule {
+extension Rule {
   /// The property whose name the rule has in reports, `explain`, `--only` and `--allow`.
   ///
   /// It is the property whose first rule this is. A rule with a harmless form keeps its own name, because a run can
   /// deviate from it while the property holds.
   package var namingProperty: PropertyKind? {
-    harmlessness == nil ? PropertyKind.all.first { $0.rule == entry } : nil
+    harmlessness == nil ? PropertyKind.all.first { $0.rule == self } : nil
   }
 
   /// The name in text; JSON has `name`, which the options also accept.
@@ -12,6 +12,6 @@ extension ReplayRule {
 
   /// The name in text for the name that JSON gives to a rule, a property or a warning.
   package static func displayName(for name: String) -> String {
-    RuleTable(rawValue: name).map { ReplayRule(of: $0).displayName } ?? name
+    Rule(rawValue: name)?.displayName ?? name
   }
 }

@@ -1,86 +1,6 @@
-/// The table of the replay's rules; `ReplayRule` presents a row to other modules.
-///
-/// Each row answers one question: can a run that breaks only this rule break safety? If it can, the row has a `harm`, and
-/// breaking the rule is a violation. If it cannot, the row has a `harmlessness`, and breaking the rule is a deviation. A rule
-/// with both has a harmless form, which the code that tests it marks with `NearMiss.harmless(if:)`. Where the trace
-/// leaves the form open, or the step is a `RiskyStep`, the code uses `NearMiss.inDoubt()`, and no report calls the step safe.
-///
-/// Each `harmlessness` is the core of a proof, for runs that keep all other rules. `RuleSearchTests` covers those about terms, roles,
-/// votes and logs: its servers may enter any later term, step down, vote for themselves and remove what their leader lacks at any time.
-package enum RuleTable: String, CaseIterable, Hashable, Sendable {
-  case termDoesNotFall
-  case termIsExplained
-  case higherTermIsAdopted
-  case campaignerIsFollowerOrCandidate
-  case campaignerIsVoter
-  case candidateRaisesTerm
-  case ownVoteInCampaign
-  case senderIsCandidate
-  case requestShowsOwnLog
-  case voteIsAsked
-  case voteIsKept
-  case voteLogUpToDate
-  case grantNeedsVote
-  case leaderWasCandidate
-  case leaderHasVotes
-  case candidateYieldsToLeader
-  case onlyLeaderAppends
-  case entryOfCurrentTerm
-  case leaderKeepsLog
-  case senderIsLeader
-  case messageOfCurrentTerm
-  case entriesSentAreOwn
-  case leaderCommitIsOwn
-  case entriesWereSent
-  case acceptNeedsPrevious
-  case entriesContiguous
-  case logAfterAccept
-  case truncateOnlyOnConflict
-  case committedNotTruncated
-  case acknowledgesOnlyVerified
-  case commitDoesNotFall
-  case commitWithinLog
-  case commitNeedsQuorum
-  case commitNeedsCurrentTerm
-  case commitNeedsCause
-  case followerCommitBound
-  case appliedWithinCommit
-  case appliedInOrder
-  case snapshotIsCommitted
-  case snapshotIsOwn
-  case installIsExplained
-  case installKeepsWhatFollows
-  case restartKeepsTerm
-  case restartKeepsVote
-  case restartKeepsLog
-  case changeIsOneStep
-  case changeWaitsForCommit
-  case changeNeedsOwnCommit
-  case configurationIsLatest
-  case transferTargetIsCaughtUp
-  case messageWasSent
-  case matchWasAcknowledged
-  case matchWithinLog
-  case matchDoesNotFall
-  case nextAboveMatch
-  case heartbeatCommitWithinMatch
-  case countedVotesArrived
-  case readNeedsOwnCommit
-  case readIndexCoversCommit
-  case readNeedsQuorum
-  case readWaitsForApply
-  case removedLeaderStepsDown
-  case transferStopsCommands
-  case transferCampaignWasAsked
-  case acknowledgedEntryIsKept
-  case staleRequestIsRejected
-  case responseOfRequestTerm
-  case requestOfOneTerm
-  case installKeepsTerm
-  case acknowledgesOnlyStored
-  case commandIsApplied
-
-  struct Row {
+/// What each rule requires, and what breaking it can do.
+extension Rule {
+  struct Definition {
     var step: RaftStep
     var sentence: String
     var formula: String
@@ -100,16 +20,16 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     var needsVolatileState = false
   }
 
-  var row: Row {
+  var definition: Definition {
     switch self {
     case .termDoesNotFall:
-      Row(
+      Definition(
         step: .updateTerm, sentence: "a server's term never decreases",
         formula: "currentTerm(i)′ ≥ currentTerm(i)",
         reference: "Raft §5.1", relation: .atLeast,
         harm: "The server can vote again in an earlier term, or follow a deposed leader.", file: "Terms")
     case .termIsExplained:
-      Row(
+      Definition(
         step: .updateTerm,
         sentence: "a server's term increases only to that of a received message, or by one when it campaigns",
         formula: "currentTerm(i)′ = m.term for a message m that i received", reference: "Raft §5.1, Figure 2",
@@ -117,7 +37,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harmlessness: "A follower that raises its own term at worst causes an election, as a timeout would.",
         dialectParameter: "untracedMessages", file: "Terms")
     case .higherTermIsAdopted:
-      Row(
+      Definition(
         step: .updateTerm,
         sentence: "a server that handles a message of a higher term adopts that term and becomes follower",
         formula: "currentTerm(i)′ ≥ m.term for every message m that i handled",
@@ -128,7 +48,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "Ignoring a response or TimeoutNow has the same effect as losing it. Counting such a response breaks another rule.",
         dialectParameter: "mayIgnoreAnswers", file: "Terms")
     case .campaignerIsFollowerOrCandidate:
-      Row(
+      Definition(
         step: .electionTimeout, sentence: "a leader does not campaign",
         formula: "role(i) ≠ leader",
         reference: "Raft §5.2, Figure 4",
@@ -136,13 +56,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "A leader that campaigns has the same effect as one that steps down and then times out.",
         file: "Candidacies")
     case .campaignerIsVoter:
-      Row(
+      Definition(
         step: .electionTimeout, sentence: "only a voter campaigns",
         formula: "i ∈ voters(i)",
         reference: "dissertation §4.2",
         harmlessness: "The candidate still needs the votes of a quorum of voters.", file: "Handovers")
     case .candidateRaisesTerm:
-      Row(
+      Definition(
         step: .startElection, sentence: "a campaign raises the candidate's term by one",
         formula: "currentTerm(i)′ = currentTerm(i) + 1", reference: "Raft §5.2, Figure 2",
         harm: "A server that campaigns in its current term can be elected again in it, with another log.",
@@ -150,21 +70,21 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "A candidate that skips terms has the same effect as one whose earlier elections failed.",
         dialectParameter: "untracedMessages", file: "Candidacies")
     case .ownVoteInCampaign:
-      Row(
+      Definition(
         step: .startElection, sentence: "a server votes for itself only when it campaigns",
         formula: "votedFor(i)′ = i",
         reference: "Raft §5.2, Figure 2",
         harmlessness: "A follower that votes for itself only wastes its vote.",
         dialectParameter: "asksItself", file: "Ballots")
     case .senderIsCandidate:
-      Row(
+      Definition(
         step: .startElection, sentence: "only a candidate asks for votes",
         formula: "role(i) = candidate",
         reference: "Raft §5.2, Figure 2",
         harmlessness: "Only a candidate can become leader, so the requested votes are only wasted.",
         file: "Roles")
     case .requestShowsOwnLog:
-      Row(
+      Definition(
         step: .startElection, sentence: "a candidate's vote request reports its own last log entry",
         formula: "request.lastLog = lastLog(i)",
         reference: "Raft §5.4.1, Figure 2",
@@ -174,7 +94,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "A candidate that loses its log in a restart, and then wins the same term, gets a warning unless it lacks a committed entry.",
         dialectParameter: "comparesCommittableLogs", file: "VoteRequests")
     case .voteIsAsked:
-      Row(
+      Definition(
         step: .handleRequestVoteRequest,
         sentence:
           "a server votes only for a candidate whose vote request it received in that term, or for itself when it campaigns",
@@ -184,65 +104,65 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "Without a request the voter cannot compare logs, so it can elect a server that lacks a committed entry.",
         file: "Ballots")
     case .voteIsKept:
-      Row(
+      Definition(
         step: .handleRequestVoteRequest, sentence: "a server casts at most one vote per term",
         formula: "votedFor(i)′ = votedFor(i) unless that is none", reference: "Raft §5.2, Figure 2",
         harm: "Two candidates can win the same term.",
         harmlessness: "A candidate that gives up its election no longer uses its own vote.", file: "Ballots",
         sharedCondition: "mayVote")
     case .voteLogUpToDate:
-      Row(
+      Definition(
         step: .handleRequestVoteRequest,
         sentence: "a server votes only for a candidate whose log is at least as up-to-date as its own",
         formula: "request.lastLog ≥ lastLog(i)", reference: "Raft §5.4.1, Figure 2", relation: .atLeast,
         harm: "The new leader can lack a committed entry.", file: "ElectionRestriction",
         sharedCondition: "isUpToDate")
     case .grantNeedsVote:
-      Row(
+      Definition(
         step: .handleRequestVoteRequest,
         sentence: "a server grants its vote to at most one candidate per term",
         formula: "votedFor(i)′ = request.candidateId", reference: "Raft §5.2, Figure 2",
         harm: "Two candidates can win the same term.", file: "Ballots", sharedCondition: "mayVote")
     case .leaderWasCandidate:
-      Row(
+      Definition(
         step: .becomeLeader, sentence: "only a candidate becomes leader",
         formula: "role(i) = candidate",
         reference: "Raft §5.2, Figure 2", harm: "A term can have a second leader, which nobody elected.",
         file: "Roles")
     case .leaderHasVotes:
-      Row(
+      Definition(
         step: .becomeLeader,
         sentence: "a candidate needs the votes of a quorum to become leader",
         formula: "votesGranted(i) is a quorum of voters(i)", reference: "Raft §5.2, Figure 2",
         relation: .atLeast, harm: "Two candidates can win the same term.", file: "Elections",
         sharedCondition: "majority")
     case .candidateYieldsToLeader:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a candidate that hears from the leader of its term becomes follower",
         formula: "role(i)′ = follower if request.term = currentTerm(i)", reference: "Raft §5.2, Figure 2",
         harmlessness: "A quorum has voted for the leader, so the candidate cannot win this term.",
         file: "Roles")
     case .onlyLeaderAppends:
-      Row(
+      Definition(
         step: .clientAppend, sentence: "only a leader creates new entries",
         formula: "role(i) = leader",
         reference: "Raft §5.3, Figure 2", harm: "Two different entries can have the same index and term.",
         file: "LeaderLog")
     case .entryOfCurrentTerm:
-      Row(
+      Definition(
         step: .clientAppend, sentence: "a leader creates entries with its current term",
         formula: "entry.term = currentTerm(i)",
         reference: "Raft §5.3, Figure 2", harm: "Two different entries can have the same index and term.",
         file: "LeaderLog")
     case .leaderKeepsLog:
-      Row(
+      Definition(
         step: .clientAppend, sentence: "a leader only appends to its log",
         formula: "log(i) is a prefix of log(i)′",
         reference: "Raft §5.3, Figure 3", harm: "The leader can replace an entry that followers have stored.",
         file: "LeaderLog")
     case .senderIsLeader:
-      Row(
+      Definition(
         step: .sendAppendEntries, sentence: "only a leader sends entries, heartbeats and snapshots",
         formula: "role(i) = leader",
         reference: "Raft §5.3, Figure 2",
@@ -251,7 +171,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "Every leader from the request's term on has the entries that a follower committed by that term and passes on.",
         file: "Roles")
     case .messageOfCurrentTerm:
-      Row(
+      Definition(
         step: .send, sentence: "a server's messages and votes carry its current term",
         formula: "m.term = currentTerm(i)",
         reference: "Raft §5.1, Figure 2",
@@ -259,7 +179,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harmlessness: "A vote request for a term that its sender has left elects nobody.",
         file: "MessageTerms")
     case .entriesSentAreOwn:
-      Row(
+      Definition(
         step: .sendAppendEntries,
         sentence: "the entries that a leader sends, and their prevLogIndex and prevLogTerm, match its log",
         formula: "prevLog and entries ∈ log(i)",
@@ -267,13 +187,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "Followers can store other entries than the leader under the same index and term.",
         file: "LeaderLog")
     case .leaderCommitIsOwn:
-      Row(
+      Definition(
         step: .sendAppendEntries, sentence: "a leader never sends a commit index greater than its own",
         formula: "leaderCommit ≤ commitIndex(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "Followers can apply entries that are later replaced.", file: "LeaderLog")
     case .entriesWereSent:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower's log changes only through a request or a snapshot from its leader",
         formula: "log(i)′ = log(i) unless i's leader sent it entries or a snapshot",
@@ -281,26 +201,26 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "The follower's log can differ from the leader's in entries that it has acknowledged.",
         file: "LogChanges")
     case .acceptNeedsPrevious:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower accepts entries only if its log contains the preceding entry",
         formula: "prevLog ∈ log(i)",
         reference: "Raft §5.3, Figure 2", harm: "Two logs can agree on an entry and differ before it.",
         file: "Acknowledgements", sharedCondition: "previousEntryMatches")
     case .entriesContiguous:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest, sentence: "a new entry directly follows the last entry",
         formula: "entry.index = index of lastLog(i) + 1",
         reference: "Raft §5.3, Figure 2", harm: "A log can lack an entry that it counts as stored.",
         file: "LogChanges")
     case .logAfterAccept:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower that accepts a request stores its entries after prevLogIndex",
         formula: "log(i)′ = log(i) through prevLog, then entries", reference: "Raft §5.3, Figure 2",
         harm: "The leader can commit an entry that the follower does not have.", file: "LogChanges")
     case .truncateOnlyOnConflict:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower removes entries only if they conflict with an entry in a request",
         formula: "an entry of the request conflicts with log(i)", reference: "Raft §5.3, Figure 2",
@@ -309,48 +229,48 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "An entry that conflicts with prevLogTerm is not committed, and neither are the entries after it.",
         file: "LogChanges")
     case .committedNotTruncated:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "no server removes an entry that it knows to be committed",
         formula: "first index removed > commitIndex(i)",
         reference: "Raft §5.3, §5.4", relation: .above, harm: "A committed entry can be lost.",
         file: "LogChanges")
     case .acknowledgesOnlyVerified:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower acknowledges only entries that a request from its leader verified or contained",
         formula: "matchIndex ≤ last index that a request verified", reference: "Raft §5.3, Figure 2",
         relation: .atMost, harm: "The leader can commit an entry that the follower does not have.",
         file: "Acknowledgements")
     case .commitDoesNotFall:
-      Row(
+      Definition(
         step: .advanceCommitIndex, sentence: "a server's commit index never decreases while it runs",
         formula: "commitIndex(i)′ ≥ commitIndex(i)",
         reference: "Raft Figure 2", relation: .atLeast,
         harm: "A read, or a state machine that is reset to an older snapshot, can miss a committed entry.",
         file: "CommitIndex")
     case .commitWithinLog:
-      Row(
+      Definition(
         step: .advanceCommitIndex, sentence: "a server commits only entries that are in its log",
         formula: "commitIndex(i)′ ≤ index of lastLog(i)",
         reference: "Raft Figure 2", relation: .atMost,
         harm: "An entry that arrives later can be applied although it is not committed.", file: "CommitIndex")
     case .commitNeedsQuorum:
-      Row(
+      Definition(
         step: .advanceCommitIndex,
         sentence: "a leader commits only entries that a quorum of its configuration has acknowledged",
         formula: "{j : matchIndex(i)(j) ≥ commitIndex(i)′} is a quorum", reference: "Raft §5.3, Figure 2",
         relation: .atLeast, harm: "The next leader can lack the committed entry.", file: "LeaderCommits",
         sharedCondition: "majority")
     case .commitNeedsCurrentTerm:
-      Row(
+      Definition(
         step: .advanceCommitIndex,
         sentence: "a leader advances its commit index only to an entry of its own term",
         formula: "term of log(i) at commitIndex(i)′ = currentTerm(i)", reference: "Raft §5.4.2, Figure 8",
         harm: "A later leader can replace the committed entry, as in Figure 8.", file: "OlderEntries",
         sharedCondition: "isOfCurrentTerm")
     case .commitNeedsCause:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower commits only entries that its leader reports as committed",
         formula: "commitIndex(i)′ ≤ leaderCommit of a request that reached i",
@@ -358,7 +278,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "The follower can apply an entry that is later replaced.", file: "CommitIndex",
         sharedCondition: "followerCommitBound")
     case .followerCommitBound:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower commits no further than leaderCommit and the request's last entry",
         formula: "commitIndex(i)′ ≤ min(leaderCommit, index of last new entry)",
@@ -366,13 +286,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "The follower can apply an entry that differs from the leader's.", file: "CommitIndex",
         sharedCondition: "followerCommitBound")
     case .appliedWithinCommit:
-      Row(
+      Definition(
         step: .apply, sentence: "a server applies only entries that it knows to be committed",
         formula: "lastApplied(i)′ ≤ commitIndex(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "The server can apply an entry that is later replaced.", file: "Applying")
     case .appliedInOrder:
-      Row(
+      Definition(
         step: .apply, sentence: "a server applies entries one by one in log order",
         formula: "lastApplied(i)′ = lastApplied(i) + 1",
         reference: "Raft §5.3, Figure 2", harm: "The state machines can differ.",
@@ -380,26 +300,26 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "A state machine that ignores an entry or a snapshot that it has passed stays in order.",
         file: "Applying")
     case .snapshotIsCommitted:
-      Row(
+      Definition(
         step: .takeSnapshot, sentence: "a snapshot covers only committed entries",
         formula: "lastIncludedIndex ≤ commitIndex(i)",
         reference: "Raft §7", relation: .atMost,
         harm: "A snapshot can preserve an entry that is later replaced.", file: "Snapshots")
     case .snapshotIsOwn:
-      Row(
+      Definition(
         step: .sendInstallSnapshot,
         sentence: "a snapshot ends with the index and term of an entry in its server's log",
         formula: "request.lastIncluded = that of i's snapshot", reference: "Raft §7, Figure 13",
         harm: "A log can pass the consistency check, or win a vote, with a term that it never held.",
         file: "Snapshots")
     case .installIsExplained:
-      Row(
+      Definition(
         step: .handleInstallSnapshotRequest,
         sentence: "a server installs only a snapshot that its leader sent it",
         formula: "an InstallSnapshot with this lastIncludedIndex reached i", reference: "Raft §7, Figure 13",
         harm: "The server can replace its state with one that was never committed.", file: "Snapshots")
     case .installKeepsWhatFollows:
-      Row(
+      Definition(
         step: .handleInstallSnapshotRequest,
         sentence: "a server whose log agrees with a snapshot keeps the entries after it",
         formula:
@@ -407,7 +327,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §7, Figure 13",
         harm: "The follower can lose entries that the leader has counted as stored.", file: "Snapshots")
     case .restartKeepsTerm:
-      Row(
+      Definition(
         step: .restart,
         sentence: "a server stores its term before it answers, and keeps it across restarts",
         formula: "currentTerm(i)′ = currentTerm(i)",
@@ -417,21 +337,21 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "A follower that restarts in a later term at worst causes an election, as a timeout would.",
         dialectParameter: "untracedMessages", file: "RecoveredState")
     case .restartKeepsVote:
-      Row(
+      Definition(
         step: .restart,
         sentence: "a server stores its vote before it answers, and keeps it across restarts",
         formula: "votedFor(i)′ = votedFor(i)",
         reference: "Raft Figure 2, persistent state", harm: "The server can vote twice in one term.",
         file: "RecoveredState")
     case .restartKeepsLog:
-      Row(
+      Definition(
         step: .restart,
         sentence: "a server stores entries before it acknowledges them, and keeps them across restarts",
         formula: "log(i)′ = log(i)",
         reference: "Raft Figure 2, persistent state",
         harm: "The server can lose entries that a leader has counted as stored.", file: "PromisedEntries")
     case .changeIsOneStep:
-      Row(
+      Definition(
         step: .changeMembership,
         sentence: "a membership change adds or removes one voter, or goes through a joint configuration",
         formula: "one voter is added or removed, or C_old,new with C_old = configuration(i)",
@@ -439,14 +359,14 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "The old and the new configuration can have disjoint quorums.", file: "MembershipChanges",
         sharedCondition: "isSingleServerChange")
     case .changeWaitsForCommit:
-      Row(
+      Definition(
         step: .changeMembership,
         sentence: "a leader starts a membership change only after the previous one is committed",
         formula: "commitIndex(i) ≥ index of configuration(i)", reference: "Raft §6, dissertation §4.1",
         relation: .atLeast, harm: "Two configurations in use can have disjoint quorums.",
         harmlessness: "A change that affects only learners changes no quorum.", file: "MembershipChanges")
     case .changeNeedsOwnCommit:
-      Row(
+      Definition(
         step: .changeMembership,
         sentence: "a leader starts a membership change only after it has committed an entry in its term",
         formula: "term of log(i) at commitIndex(i) = currentTerm(i)",
@@ -454,12 +374,12 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "Changes by two leaders can have disjoint quorums.", file: "MembershipChanges",
         sharedCondition: "isOfCurrentTerm")
     case .configurationIsLatest:
-      Row(
+      Definition(
         step: .membershipInUse, sentence: "a server uses the latest configuration in its log",
         formula: "configuration(i) = the latest in log(i)", reference: "Raft §6, dissertation §4.1",
         harm: "Two configurations in use can have disjoint quorums.", file: "MembershipInUse")
     case .transferTargetIsCaughtUp:
-      Row(
+      Definition(
         step: .transferLeadership,
         sentence: "a leader transfers leadership only to a server that has its whole log",
         formula: "matchIndex(i)(j) ≥ last index of log(i)", reference: "dissertation §3.10",
@@ -467,14 +387,14 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harmlessness: "The voters still compare logs, so at worst the target loses the election.",
         dialectParameter: "untracedMessages", file: "Handovers")
     case .messageWasSent:
-      Row(
+      Definition(
         step: .receive,
         sentence: "the network may lose, delay or duplicate a message, but never creates or changes one",
         formula: "m ∈ messages sent to i",
         reference: "Raft §2, §5.1",
         harm: "A vote or an acknowledgement that nobody gave can complete a quorum.", file: "MessageTerms")
     case .matchWasAcknowledged:
-      Row(
+      Definition(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex covers only entries that the follower acknowledged in this term",
         formula: "matchIndex(i)(j)′ ≤ highest index that j acknowledged in currentTerm(i)",
@@ -482,14 +402,14 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "The leader can commit an entry that no quorum has stored.", file: "Progress",
         progressVariable: "matchIndex", needsVolatileState: true)
     case .matchWithinLog:
-      Row(
+      Definition(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex never exceeds its own last log index",
         formula: "matchIndex(i)(j)′ ≤ index of lastLog(i)", reference: "Raft Figure 2", relation: .atMost,
         harm: "The leader can commit its next entries before the follower has them.", file: "Progress",
         progressVariable: "matchIndex", needsVolatileState: true)
     case .matchDoesNotFall:
-      Row(
+      Definition(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex for a follower never decreases during its term",
         formula: "matchIndex(i)(j)′ ≥ matchIndex(i)(j)",
@@ -498,7 +418,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         dialectParameter: "reusesIdentities", file: "Progress", progressVariable: "matchIndex",
         needsVolatileState: true)
     case .nextAboveMatch:
-      Row(
+      Definition(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's nextIndex for a follower is greater than its matchIndex",
         formula: "nextIndex(i)(j)′ > matchIndex(i)(j)′", reference: "Raft §5.3, Figure 2", relation: .above,
@@ -506,35 +426,35 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "The leader only sends entries again. Either a success did not advance nextIndex, or a late rejection lowered it, which Figure 2 allows.",
         file: "Progress", progressVariable: "nextIndex", needsVolatileState: true)
     case .heartbeatCommitWithinMatch:
-      Row(
+      Definition(
         step: .sendHeartbeat,
         sentence: "a heartbeat that verifies no entry commits only what the follower has acknowledged",
         formula: "leaderCommit ≤ matchIndex(i)(j)", reference: "Raft §5.3, Figure 2", relation: .atMost,
         harm: "The follower can apply an entry that differs from the leader's.", file: "Progress",
         needsVolatileState: true)
     case .countedVotesArrived:
-      Row(
+      Definition(
         step: .handleRequestVoteResponse,
         sentence: "a candidate counts only votes that it received in its current term",
         formula: "votesGranted(i)′ ⊆ servers whose vote for currentTerm(i) reached i",
         reference: "Raft §5.2, Figure 2", harm: "Two candidates can win the same term.", file: "Elections",
         needsVolatileState: true)
     case .readNeedsOwnCommit:
-      Row(
+      Definition(
         step: .requestRead,
         sentence: "a leader chooses a read index only after it has committed an entry in its term",
         formula: "term of log(i) at readIndex = currentTerm(i)", reference: "dissertation §6.4",
         harm: "The read can miss an entry that an earlier leader committed.", file: "Reads",
         sharedCondition: "isOfCurrentTerm", needsVolatileState: true)
     case .readIndexCoversCommit:
-      Row(
+      Definition(
         step: .requestRead,
         sentence: "a read index covers every entry that was committed when the read arrived",
         formula: "readIndex ≥ commitIndex(i) when the read arrived", reference: "dissertation §6.4",
         relation: .atLeast, harm: "The read can miss a committed entry.", file: "Reads",
         needsVolatileState: true)
     case .readNeedsQuorum:
-      Row(
+      Definition(
         step: .requestRead,
         sentence:
           "after a read arrives, the leader sends heartbeats, and serves the read only once a quorum has answered",
@@ -543,13 +463,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         file: "Reads", sharedCondition: "majority",
         needsVolatileState: true)
     case .readWaitsForApply:
-      Row(
+      Definition(
         step: .requestRead, sentence: "a leader serves a read only after it has applied the read index",
         formula: "lastApplied(i) ≥ readIndex",
         reference: "dissertation §6.4", relation: .atLeast, harm: "The read can miss a committed entry.",
         file: "Reads", needsVolatileState: true)
     case .removedLeaderStepsDown:
-      Row(
+      Definition(
         step: .advanceCommitIndex,
         sentence: "a leader that commits its own removal steps down or transfers its leadership",
         formula: "role(i)′ ≠ leader if i ∉ configuration(i) and that is committed",
@@ -557,28 +477,28 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harmlessness: "The leader still needs a quorum of the new configuration, without itself.",
         file: "Handovers", needsVolatileState: true)
     case .transferStopsCommands:
-      Row(
+      Definition(
         step: .clientAppend, sentence: "a leader accepts no commands while it transfers its leadership",
         formula: "transferTarget(i) = none",
         reference: "dissertation §3.10",
         harmlessness: "At worst the target lacks the new entry and loses the election.", file: "Handovers",
         needsVolatileState: true)
     case .transferCampaignWasAsked:
-      Row(
+      Definition(
         step: .handleTimeoutNow, sentence: "a server ignores a TimeoutNow request from an earlier term",
         formula: "request.term = currentTerm(i)",
         reference: "Raft §5.1, dissertation §3.10",
         harmlessness: "The request at worst causes an election, as a timeout would.",
         dialectParameter: "untracedMessages", file: "Handovers", needsVolatileState: true)
     case .acknowledgedEntryIsKept:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower keeps an entry that it has acknowledged, unless a later leader replaces it",
         formula: "log(i) holds every entry that i acknowledged", reference: "Raft §5.3, Figure 2",
         relation: .atLeast, harm: "The leader can commit an entry that no quorum has stored.",
         file: "PromisedEntries")
     case .installKeepsTerm:
-      Row(
+      Definition(
         step: .handleInstallSnapshotRequest,
         sentence: "a server that installs a snapshot records the snapshot's lastIncludedTerm",
         formula: "the term of log(i)′ at lastIncludedIndex = lastIncludedTerm",
@@ -587,25 +507,25 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "The server can vote for a candidate that lacks committed entries, or win an election without them.",
         file: "Snapshots")
     case .acknowledgesOnlyStored:
-      Row(
+      Definition(
         step: .handleAppendEntriesRequest,
         sentence: "a follower acknowledges entries only once they are on stable storage",
         formula: "matchIndex ≤ last index on i's disk", reference: "Raft Figure 2, persistent state",
         relation: .atMost,
         harm: "The leader can commit an entry that a crash then removes.", file: "DiskWrites")
     case .commandIsApplied:
-      Row(
+      Definition(
         step: .apply, sentence: "a server skips no command that another server applies",
         formula: "i applies each command up to lastApplied(i)′", reference: "Raft §5.3, Figure 2",
         harm: "The state machines differ.", file: "SkippedCommands")
     case .staleRequestIsRejected:
-      Row(
+      Definition(
         step: .receive, sentence: "a server rejects a request whose term is lower than its own",
         formula: "request.term ≥ currentTerm(i) if i consents", reference: "Raft §5.1, Figure 2",
         relation: .atLeast, harm: "A deposed leader can commit, or a term can have two leaders.",
         file: "MessageTerms")
     case .responseOfRequestTerm:
-      Row(
+      Definition(
         step: .send,
         sentence: "a response that grants a vote or accepts entries carries the request's term",
         formula: "response.term = request.term", reference: "Raft §5.1, Figure 2",
@@ -613,7 +533,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "The receiver has left the older term, so it cannot count the response there. The response is checked as one of the request's term.",
         file: "OutdatedTerms")
     case .requestOfOneTerm:
-      Row(
+      Definition(
         step: .sendAppendEntries,
         sentence: "a leader builds a request from its state in the request's term",
         formula: "request.term = currentTerm(i) when i reads its log and commitIndex(i)",
