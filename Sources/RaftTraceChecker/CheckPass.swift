@@ -5,7 +5,7 @@ struct CheckPass {
   var checker: EventChecker
   var collector: StatisticsCollector?
   /// After `finish`, the violations that further lines could explain.
-  var excuses: [Violation: PossibleExcuse] = [:]
+  var excuses: [Finding: PossibleExcuse] = [:]
   private var halfSteps: HalfStepFilter
   let options: CheckOptions
   let symbols: TraceSymbols

@@ -49,12 +49,7 @@ public struct CheckResult {
   /// The violations of properties, then the events that no step of Raft explains; a guess proves none.
   public var violations: [NamedViolation] {
     let report = report.unconditional
-    let ofProperties = report.violations.map { named($0.kind.name, $0.group, $0.witnesses) }
-    let ofSteps = report.ownRefutations.map { refutation in
-      let name = refutation.nearMisses.first?.rule.name ?? ConformanceDescription.name
-      return named(name, refutation.group, refutation.causes + [refutation.witness])
-    }
-    return ofProperties + ofSteps
+    return (report.violations + report.ownRefutations).map { named($0.name, $0.group, $0.witnesses) }
   }
 
   private func named(_ name: String, _ group: GroupID, _ witnesses: [Witness]) -> NamedViolation {

@@ -1,6 +1,6 @@
 // TraceProperties takes events and hands on the `CheckReport`, which holds the verdict. Start with
 // `EventChecker`. Its `LayerChecker` passes each event to the replay and to every `FactProperty` listed in
-// PropertyCatalogue.swift. A property looks for lines that contradict each other, and reports a `Violation`
+// PropertyCatalogue.swift. A property looks for lines that contradict each other, and reports a `Finding`
 // that cites them. `StateHashAgreesProperty` is a short example.
 
 /// Checks the events of each lifetime of a cluster, and combines the results into a report.
@@ -19,7 +19,7 @@ package struct EventChecker {
   private var buffer: [TraceEvent] = []
   package var doubts = InputDoubts()
   /// After `finish()`, the violations that further lines could explain.
-  package private(set) var excuses: [Violation: PossibleExcuse] = [:]
+  package private(set) var excuses: [Finding: PossibleExcuse] = [:]
 
   /// Begins a check with the given layers, for events whose numbers `symbols` resolves.
   package init(
@@ -122,7 +122,7 @@ package struct EventChecker {
       narrower.object(across: lifetimes.periods)
       ruling.prefer(narrower, lifetimes)
     }
-    for violation in ruling.standingViolations
+    for violation in ruling.standing
     where lifetimes.groupsWithAssumedSurvivor.contains(violation.group) {
       excuses[violation.alone] = .clusterRecreated
     }

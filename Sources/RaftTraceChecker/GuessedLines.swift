@@ -63,7 +63,7 @@ extension CheckResult {
   package func quoteGuessedLines() {
     guard report.guess != nil else { return }
     let refutations = report.conformance?.refutations ?? []
-    let witnesses = report.violations.flatMap(\.witnesses) + refutations.flatMap { $0.causes + [$0.witness] }
+    let witnesses = report.violations.flatMap(\.witnesses) + refutations.flatMap { $0.witnesses }
     let leaders = diagnosis.statistics?.groups.flatMap(\.history.leaderships) ?? []
     let story =
       diagnosis.story?.told.steps.map(\.position) ?? leaders.suffix(GuessedLines.leaderMaximum).map(\.start)

@@ -31,7 +31,7 @@ struct LayerChecker {
   /// The first line of a program's own trace that appends an entry at index 0.
   private var entryZero: [GroupID: SourcePosition] = [:]
   /// After `findings()`, the violations that further lines could explain.
-  private(set) var excuses: [Violation: PossibleExcuse] = [:]
+  private(set) var excuses: [Finding: PossibleExcuse] = [:]
 
   /// Begins a check with the given layers, for events whose numbers `symbols` resolves.
   init(symbols: TraceSymbols, layers: Set<CheckLayer>, catalogue: [PropertyKind]) {

@@ -62,8 +62,8 @@ extension WrittenReading {
 
     var findings = proven
     for violation in standing { findings.violate(violation.alone, unless: written.excuses[violation.alone]) }
-    if let doubt = written.doubt, case .violation(let violation) = doubt.subject, !putsInDoubt(violation) {
-      findings.doubt(violation, need: doubt.need)
+    if let doubt = written.doubt, !putsInDoubt(doubt.finding) {
+      findings.doubt(doubt.finding, need: doubt.need)
     }
     if findings.violationCount == 0, !dependent.isEmpty {
       dependentProperties.insert(proven.property)

@@ -26,17 +26,11 @@ package struct DraftCheck: DraftJudge {
     events.finish { checker.consider($0, dialect: $1.dialect, input: $1.file) }
     let report = checker.finish()
     let sentences = Sentences(symbols: symbols)
-    let violations = report.violations.map { violation in
+    return (report.violations + report.ownRefutations).map { finding in
       DraftObjection(
-        rule: violation.kind.name, sentence: sentences.title(of: violation),
-        lines: violation.witnesses.map(\.position), isOfTwoLines: violation.clash.isOfTwoLines)
+        rule: finding.checkName, sentence: sentences.sentence(finding),
+        lines: finding.witnesses.map(\.position), isOfTwoLines: finding.clash.isOfTwoLines)
     }
-    let refutations = report.ownRefutations.map { refutation in
-      DraftObjection(
-        rule: ConformanceDescription.name, sentence: sentences.sentence(refutation),
-        lines: refutation.proof.map(\.position), isOfTwoLines: false)
-    }
-    return violations + refutations
   }
 }
 
@@ -51,7 +45,8 @@ extension Clash {
       .committedEntryLost, .leaderLacksCommitted, .appliedBeyondCommit,
       .appliedOutOfOrder, .stateHashesDiffer, .acknowledgedBehindOther, .committedBeyondVerified,
       .electedWithoutQuorum, .committedWithoutQuorum, .durableTermLost, .durableEntriesLost,
-      .acknowledgedWriteLost, .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .notLinearizable:
+      .acknowledgedWriteLost, .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .notLinearizable,
+      .brokenRules:
       false
     }
   }

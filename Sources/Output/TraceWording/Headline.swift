@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The opening words of a report, which are also the title of every other output.
 ///
@@ -69,8 +69,8 @@ package struct Headline {
   private mutating func describeViolation(
     in report: CheckReport, _ diagnosis: Diagnosis, _ account: ClusterAccount?
   ) {
-    let violation = behavior?.violation ?? ReportedViolation.leading(in: report, diagnosis)
-    name = violation?.name ?? "Raft"
+    let violation = behavior?.violation ?? report.leadingFinding(diagnosis)
+    name = violation?.displayName ?? "Raft"
     tone = .violated
     clause = behavior?.headline ?? story?.headline ?? ""
     if account?.endangering != nil || diagnosis.isViolationContained {

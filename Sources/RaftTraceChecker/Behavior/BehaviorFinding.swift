@@ -11,12 +11,12 @@ struct BehaviorFinding {
   /// False if the states only suggest what the server did.
   var isCertain = true
   /// What the report lists for it, in the replay's form.
-  var refutation: Refutation?
+  var refutation: Finding?
   /// Whether the server holds a copy of an entry without having adopted its term, as in MongoDB.
   var pullsLaterEntry = false
 
   var faulty: FaultyStep? { ground.faulty }
-  var violation: Violation? { ground.violation }
+  var violation: Finding? { ground.violation }
 
   func breaks(_ rules: Rule...) -> Bool { rule.map { rules.contains($0) } ?? false }
 
@@ -25,7 +25,7 @@ struct BehaviorFinding {
     [
       .electionSafety, .leaderCompleteness, .stateMachineSafety, .committedNeverOverwritten, .logMatching,
       .stateHashAgrees, .ackedSurvives, .linearizability,
-    ].contains(violation?.kind)
+    ].contains(violation?.property)
   }
 
   /// Whether a correct step can show it after an earlier wrong one.
@@ -71,8 +71,8 @@ extension BehaviorIndex {
   ) -> BehaviorFinding {
     let rule = rule ?? faulty.fault.rule
     let showsSender = [.countedVotesArrived, .acceptNeedsPrevious].contains(rule)
-    let refutation = Refutation(
-      group: group, server: act.server, position: states[act.step].position, shown: shown,
+    let refutation = Finding(
+      group: group, step: Witness(position: states[act.step].position, server: act.server, statement: shown),
       nearMisses: [NearMiss(of: rule)], causes: [])
     return BehaviorFinding(
       step: act.step, server: act.server, ground: .contradicted(faulty), rule: rule,
@@ -80,7 +80,11 @@ extension BehaviorIndex {
       isProven: isProven, refutation: refutation)
   }
 
-  func finding(_ refutation: Refutation) -> BehaviorFinding? {
+  func finding(_ found: Finding) -> BehaviorFinding? {
+    found.isRefutation ? finding(ofStep: found) : finding(ofViolation: found)
+  }
+
+  private func finding(ofStep refutation: Finding) -> BehaviorFinding? {
     guard let step = step(at: refutation.position), !refutation.nearMisses.isEmpty else { return nil }
     // What the server did in an earlier term is rarely why this step is wrong.
     let term = states[max(0, step - 1)][refutation.server]?.shownTerm
@@ -89,15 +93,15 @@ extension BehaviorIndex {
     }
     return BehaviorFinding(
       step: step, server: refutation.server, ground: .refuted(refutation),
-      rule: refutation.nearMisses.first?.rule,
+      rule: refutation.rule,
       evidence: causes + senders[step], refutation: refutation)
   }
 
-  func finding(_ violation: Violation) -> BehaviorFinding? {
+  private func finding(ofViolation violation: Finding) -> BehaviorFinding? {
     let lines = violation.witnesses.compactMap { line in step(at: line.position).map { ($0, line.server) } }
     guard let (step, server) = lines.reversed().max(by: { $0.0 < $1.0 }) else { return nil }
     var finding = BehaviorFinding(
-      step: step, server: server, ground: .violated(violation), rule: violation.kind.rule,
+      step: step, server: server, ground: .violated(violation), rule: violation.rule,
       evidence: lines.map(\.0))
     if case .entryTermAheadOfServer(_, let term, _) = violation.clash {
       finding.pullsLaterEntry = elections[term]?.contains { $0.server != server && $0.step < step } == true

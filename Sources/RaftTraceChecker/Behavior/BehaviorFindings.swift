@@ -58,7 +58,7 @@ struct BehaviorFindings {
     guard finding.breaks(.onlyLeaderAppends) else { return nil }
     for commit in all {
       guard case .countsLaterTerm(_, finding.server, let term)? = commit.faulty?.fault,
-        let entry = commit.refutation?.witness.committedEntry,
+        let entry = commit.refutation?.step.committedEntry,
         let copy = index.copies[entry]?.first(where: { $0.step == finding.step })
       else { continue }
       let fault = RuleFault.acceptsFromOldLeader(entry, leader: commit.server, ownTerm: term)
@@ -84,7 +84,7 @@ struct BehaviorFindings {
       return nil
     }
     if let sending = wrongSending(behind: change) ?? misstatedLog(behind: finding, change) { return sending }
-    guard let entry = finding.refutation?.witness.committedEntry else { return nil }
+    guard let entry = finding.refutation?.step.committedEntry else { return nil }
     for copy in index.copies[entry] ?? [] where copy.step < finding.step {
       let storing = index.changes[copy.step].first { $0.id == copy.server }
       guard var sending = storing.flatMap(wrongSending(behind:)) else { continue }
@@ -112,9 +112,11 @@ struct BehaviorFindings {
       else { continue }
       let miss = NearMiss(of: .requestShowsOwnLog, expected: .position(offered), found: .position(claimed))
       return index.finding(
-        Refutation(
-          group: index.group, server: sending.id, position: index.states[sending.step].position,
-          shown: .sent(message), nearMisses: [miss], causes: []))
+        Finding(
+          group: index.group,
+          step: Witness(
+            position: index.states[sending.step].position, server: sending.id, statement: .sent(message)),
+          nearMisses: [miss], causes: []))
     }
     return nil
   }

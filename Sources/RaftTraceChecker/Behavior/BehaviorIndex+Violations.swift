@@ -1,6 +1,6 @@
 /// Builds the tree of entries from a model's whole logs, which show more than its events if steps may be missing.
 extension BehaviorIndex {
-  var violationsInLogs: [Violation] {
+  var violationsInLogs: [Finding] {
     var tree = EntryTree()
     addEntries(to: &tree)
     addLeaders(to: &tree)

@@ -6,12 +6,12 @@ package struct BehaviorStory: Sendable {
   package enum Ground: Hashable, Sendable {
     case contradicted(FaultyStep)
     /// A finding of the replay that has no `RuleFault`; it has a near miss.
-    case refuted(Refutation)
+    case refuted(Finding)
     /// The step violates a property, and no rule is known to be broken.
-    case violated(Violation)
+    case violated(Finding)
 
     package var faulty: FaultyStep? { if case .contradicted(let step) = self { step } else { nil } }
-    package var violation: Violation? { if case .violated(let violation) = self { violation } else { nil } }
+    package var violation: Finding? { if case .violated(let violation) = self { violation } else { nil } }
   }
 
   /// A step that Raft does not allow, or else the one in which a violation shows.
@@ -36,7 +36,7 @@ package struct BehaviorStory: Sendable {
     package var isCertain: Bool { !onlyShowsFault && !isGuess && rule != nil }
 
     /// The name of the rule or the property, which is equal for two faults of one kind.
-    package var kind: String { ground.violation?.kind.name ?? rule?.name ?? "" }
+    package var kind: String { ground.violation?.name ?? rule?.name ?? "" }
   }
 
   /// The behavior's key in `TraceSymbols.run.behaviors`.
@@ -46,7 +46,7 @@ package struct BehaviorStory: Sendable {
   /// False if the failure is not known to depend on `wrongStep`, which is then only the first of the wrong steps.
   package private(set) var explainsFailure = false
   /// The violation of Raft's safety that the wrong step leads to, and the state that completes it.
-  package private(set) var outcome: (state: Int, violation: Violation)?
+  package private(set) var outcome: (state: Int, violation: Finding)?
   /// The few steps that tell the story, with the wrong one and the last one.
   package private(set) var steps: [Int] = []
   /// All steps on which the failure depends; they include `steps`.
@@ -60,7 +60,7 @@ package struct BehaviorStory: Sendable {
   /// Whether the wrong step breaks a rule and explains the failure, so that the steps need no values beside them.
   package var namesCause: Bool {
     guard let wrongStep, !wrongStep.onlyShowsFault, !wrongStep.isGuess else { return false }
-    let isGuarantee = wrongStep.ground.violation.map { PropertyKind.guarantees.contains($0.kind) } ?? false
+    let isGuarantee = wrongStep.ground.violation?.violatesGuarantee ?? false
     return explainsFailure && !isGuarantee
   }
 

@@ -113,7 +113,7 @@ struct BehaviorTracer {
       !cause.restsOnAbsence, cause.clash != violation.clash, let step = index.step(at: cause.step.position)
     else { return nil }
     // The events take a campaign for a vote, and show one configuration where the states allow several.
-    if index.asksItself, violation.kind == .electionSafety { return nil }
+    if index.asksItself, violation.property == .electionSafety { return nil }
     if case .disjointQuorums = cause.fault { return nil }
     let finding = BehaviorFinding(
       step: step, server: cause.step.server, ground: .contradicted(cause), rule: cause.fault.rule,

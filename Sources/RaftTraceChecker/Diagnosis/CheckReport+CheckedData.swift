@@ -20,8 +20,8 @@ extension CheckReport {
 }
 
 extension CheckedData {
-  fileprivate mutating func add(_ found: Violation, isProven: Bool) {
-    if found.kind.isAboutCommittedEntries { mayLackCommits = true }
+  fileprivate mutating func add(_ found: Finding, isProven: Bool) {
+    if found.property?.isAboutCommittedEntries == true { mayLackCommits = true }
     guard isProven else { return }
     violation = violation ?? found.witnesses.last?.position
     guard case .leaderLacksCommitted(let leader, _, _, _, _, _) = found.clash else { return }

@@ -47,7 +47,7 @@ extension Clash {
   }
 }
 
-extension Refutation {
+extension Finding {
   fileprivate var isLossOfState: Bool {
     [.restartKeepsTerm, .restartKeepsVote, .restartKeepsLog].contains(nearMisses.first?.rule)
   }

@@ -2,7 +2,7 @@ import TraceFormat
 
 extension ClusterWarning {
   /// The warning under which `--fail-on` and JSON know a violation among guessed events; nil if it has none.
-  init?(suspecting violation: Violation) {
+  init?(suspecting violation: Finding) {
     var fact = Contradiction(violation.witnesses)
     let kind: WarningKind
     switch violation.clash {

@@ -154,7 +154,9 @@ public struct Diagnosis: Sendable {
     // A loss that is proven is no longer a suspicion.
     warnings.removeAll { warning in
       warning.kind == .suspectedLostWrites
-        && report.violations.contains { $0.group == warning.group && $0.kind.isAboutCommittedEntries }
+        && report.violations.contains {
+          $0.group == warning.group && $0.property?.isAboutCommittedEntries == true
+        }
     }
     if case .doubtedWipe? = report.reservation { warnings.removeAll { $0.kind == .clusterRecreated } }
     Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)

@@ -1,4 +1,4 @@
-/// The contradiction in a violation, as data; `TraceRendering` puts it into words.
+/// The contradiction in a finding, as data; `TraceRendering` puts it into words.
 package enum Clash: Hashable, Sendable {
   case twoLeaders(ServerID, ServerID, Term)
   case twoVotes(voter: ServerID, ServerID, ServerID, Term)
@@ -42,6 +42,8 @@ package enum Clash: Hashable, Sendable {
   case readOfUnwrittenValue
   /// No order of these operations on a key explains their results.
   case notLinearizable(NameID?, operations: Int)
+  /// No action of Raft explains a step; these come closest.
+  case brokenRules([NearMiss])
 }
 
 extension Clash {
@@ -60,6 +62,7 @@ extension Clash {
     case .twoLeaders(let a, let b, _), .twoVotes(_, let a, let b, _): [a, b]
     case .voteForgotten(_, let a, let b, _), .candidateVotesForOther(let a, let b, _):
       b.map { [a, $0] } ?? []
+    case .brokenRules(let misses): misses.first?.distinctServers ?? []
     case .termFell, .voteForStaleLog, .campaignWithoutNewTerm, .logTermNotBelowCampaign, .entryTermFalls,
       .entryTermAheadOfServer, .entryGap, .leaderShortensLog, .entriesDiffer, .predecessorsDiffer,
       .commitFell,

@@ -10,7 +10,7 @@ package struct ConformanceResult: Sendable {
   /// The events that no step of Raft explains, in the order of reading.
   ///
   /// At most `refutationMaximum`. Where the lines of different servers have no common order, the one of the lowest term comes first.
-  package var refutations: [Refutation] = []
+  package var refutations: [Finding] = []
   package var refutationCount = 0
   /// The steps that differ from the paper but are not proven unsafe; they do not affect `status`.
   package var deviations: [ReplayDeviation] = []
@@ -28,7 +28,7 @@ package struct ConformanceResult: Sendable {
   package internal(set) var unsupportedDivergence: Divergence?
 
   /// The steps that a correct server may also take, but that would explain a test's failure; at most one for each rule.
-  package internal(set) var suspects: [Refutation] = []
+  package internal(set) var suspects: [Finding] = []
 
   package internal(set) var unusedEvidence: [UnusedEvidence] = []
 
@@ -47,10 +47,10 @@ package struct ConformanceResult: Sendable {
   package var deviationCount: Int { deviations.reduce(0) { $0 + $1.count } }
 
   /// The listed lines that break a rule: first the violations, then the deviations.
-  package var departures: [Refutation] { refutations + deviations.flatMap(\.lines) }
+  package var departures: [Finding] { refutations + deviations.flatMap(\.lines) }
 
   /// Removes the deviations that the recording explains; if no listed line remains, the unlisted ones are dropped too.
-  package mutating func removeDeviations(where isExplained: (Refutation) -> Bool) {
+  package mutating func removeDeviations(where isExplained: (Finding) -> Bool) {
     for i in deviations.indices {
       let listed = deviations[i].lines.count
       deviations[i].lines.removeAll(where: isExplained)

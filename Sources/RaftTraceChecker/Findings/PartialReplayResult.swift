@@ -9,7 +9,7 @@ package struct PartialReplayResult: Sendable {
   /// The first lines that are impossible unless a line is missing; each has a `missingStep`.
   ///
   /// At most `ConformanceResult.refutationMaximum`. In an input that is declared whole, such lines are refutations instead.
-  package var unexplained: [Refutation] = []
+  package var unexplained: [Finding] = []
   package var unexplainedCount = 0
 
   package init() {}

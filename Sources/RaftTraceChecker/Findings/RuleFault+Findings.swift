@@ -1,5 +1,5 @@
 /// Recognizes the faults that the replay and the properties find too, so that each has one wording.
-extension Refutation {
+extension Finding {
   /// Nil if the broken rule is about messages, disks, reads or membership, or if the line has other values.
   package var fault: RuleFault? {
     if let recordedFault { return recordedFault }

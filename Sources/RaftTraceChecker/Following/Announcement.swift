@@ -1,12 +1,11 @@
 /// A finding that is reported while the input is still growing.
 package indirect enum Announcement: Sendable {
-  case violation(Violation)
+  case violation(Finding)
   /// A violation unless later lines excuse it.
-  case suspicion(Violation, PossibleExcuse)
+  case suspicion(Finding, PossibleExcuse)
   /// An earlier suspicion that is now proven.
-  case confirmation(Violation)
-  /// An event that no step of Raft explains.
-  case refutation(Refutation)
+  case confirmation(Finding)
+
   case warning(ClusterWarning)
   /// The state of the cluster, its leader or its affected servers have changed.
   case state(Phase)
@@ -18,7 +17,7 @@ package indirect enum Announcement: Sendable {
   /// The first lines that deviate from a rule.
   case deviation(ReplayDeviation)
   /// An earlier violation or suspicion that later lines have explained.
-  case withdrawal(Violation)
+  case withdrawal(Finding)
   /// Further violations of a property are counted but not kept; nil stands for the replay.
   case limitReached(PropertyKind?)
 }

@@ -87,7 +87,7 @@ package struct LiveCheck {
     return (news(in: result, excuses: [:], now: nil), result)
   }
 
-  private mutating func news(in result: CheckResult, excuses: [Violation: PossibleExcuse], now: Duration?)
+  private mutating func news(in result: CheckResult, excuses: [Finding: PossibleExcuse], now: Duration?)
     -> [Announcement]
   {
     var news = violations.news(in: result.report, excuses: excuses)

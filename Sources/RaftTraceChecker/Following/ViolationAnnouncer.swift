@@ -3,7 +3,7 @@ import TraceFormat
 /// Picks the violations and deviations of a growing trace that were not reported before.
 struct ViolationAnnouncer {
   private struct Announced {
-    var violation: Violation
+    var violation: Finding
     var isProven: Bool
   }
 
@@ -17,9 +17,9 @@ struct ViolationAnnouncer {
   ///
   /// A violation with an excuse is only suspected. It is confirmed when the excuse disappears, and withdrawn when the
   /// report no longer has it.
-  mutating func news(in report: CheckReport, excuses: [Violation: PossibleExcuse]) -> [Announcement] {
+  mutating func news(in report: CheckReport, excuses: [Finding: PossibleExcuse]) -> [Announcement] {
     var news: [Announcement] = report.ownRefutations.filter { !refutedLines.contains($0.position) }.map {
-      .refutation($0)
+      .violation($0)
     }
     refutedLines.formUnion(report.conformance?.refutations.map(\.position) ?? [])
     let partners = partners(of: report.violations)
@@ -37,7 +37,7 @@ struct ViolationAnnouncer {
     }
     let full = Self.fullLists(of: report)
     // A violation that is missing from a full list may only have been displaced, so it is not withdrawn.
-    let withdrawn = missing.filter { !full.contains(announced[$0].violation.kind) }
+    let withdrawn = missing.filter { !full.contains(announced[$0].violation.property) }
     news += withdrawn.map { .withdrawal(announced[$0].violation) }
     for i in withdrawn.reversed() { announced.remove(at: i) }
     news += report.deviations.filter { deviatedRules.insert($0.rule).inserted }.map { .deviation($0) }
@@ -48,8 +48,8 @@ struct ViolationAnnouncer {
   ///
   /// More lines can change a violation's witnesses or the order of its servers. So equal violations are paired first, then
   /// those with the same clash, and last those with two leaders in the same term or with a common line.
-  private func partners(of violations: [Violation]) -> [Int?] {
-    let likenesses: [(Violation, Violation) -> Bool] = [
+  private func partners(of violations: [Finding]) -> [Int?] {
+    let likenesses: [(Finding, Finding) -> Bool] = [
       { $0 == $1 }, { $0.clash == $1.clash },
       { a, b in
         if case .twoLeaders(_, _, let first) = a.clash, case .twoLeaders(_, _, let second) = b.clash {
@@ -64,7 +64,7 @@ struct ViolationAnnouncer {
       for (i, violation) in violations.enumerated() where partners[i] == nil {
         let place = free.firstIndex { number in
           let earlier = announced[number].violation
-          return earlier.kind == violation.kind && earlier.group == violation.group
+          return earlier.property == violation.property && earlier.group == violation.group
             && isAlike(earlier, violation)
         }
         partners[i] = place.map { free.remove(at: $0) }
@@ -76,7 +76,7 @@ struct ViolationAnnouncer {
   /// The properties with more violations than the report lists; a nil element stands for the replay.
   private static func fullLists(of report: CheckReport) -> [PropertyKind?] {
     let properties: [PropertyKind?] = report.properties.filter { property in
-      property.violationCount > report.violations.count { $0.kind == property.kind }
+      property.violationCount > report.violations.count { $0.property == property.kind }
     }.map(\.kind)
     let replayIsFull = report.conformance.map { $0.refutationCount > $0.refutations.count } ?? false
     return properties + (replayIsFull ? [nil] : [])

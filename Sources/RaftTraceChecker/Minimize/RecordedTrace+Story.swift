@@ -6,11 +6,9 @@ extension RecordedTrace {
   package func story(of target: ViolationTarget? = nil, in report: CheckReport, _ symbols: TraceSymbols)
     -> ViolationStory?
   {
-    let subject =
-      target?.refutations(in: report).first.map(ViolationStory.Subject.refutation)
-      ?? target?.violations(in: report).first.map(ViolationStory.Subject.violation)
+    let subject = target?.findings(in: report).first
     // A rejected step is its own cause, so that no history is needed to find one.
-    let isRejectedStep = subject.map { $0.refutation != nil } ?? (report.leadingRefutation != nil)
+    let isRejectedStep = subject?.isRefutation ?? (report.leadingRefutation != nil)
     return ViolationStory(report, isRejectedStep ? nil : statistics(symbols), about: subject)
   }
 
@@ -35,7 +33,7 @@ extension RecordedTrace {
       return nil
     }
     if let leading = leadingStory(thatExplains: story, in: report, symbols) { story = leading }
-    guard story.subject.violation?.kind.isAboutClients != true, let step = story.wrongStep else { return nil }
+    guard story.subject.property?.isAboutClients != true, let step = story.wrongStep else { return nil }
     // In a cluster, lost state is an operator's doing or a disk's.
     if case .lostState = story.cause, dialects.contains(where: \.isFromDeployedSystem) { return nil }
     let model = Counterexample(self, report: report, symbols: symbols)
@@ -60,10 +58,10 @@ extension RecordedTrace {
   )
     -> ViolationStory?
   {
-    guard let harm = other.subject.violation, harm.isHarm, let leading = story(in: report, symbols),
-      leading.subject.violation?.isHarm != true
+    guard other.subject.isHarm, let leading = story(in: report, symbols),
+      !leading.subject.isHarm
     else { return nil }
-    return leading.consequences.contains { $0.kind == harm.kind } ? leading : nil
+    return leading.consequences.contains { $0.property == other.subject.property } ? leading : nil
   }
 
   private func statistics(_ symbols: TraceSymbols) -> StatisticsReport {

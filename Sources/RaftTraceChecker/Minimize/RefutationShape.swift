@@ -17,8 +17,8 @@ struct RefutationShape: Hashable {
   private var isOutdated = false
 
   /// - Parameter comparesMessages: whether the trace shows the messages that servers receive.
-  init(_ refutation: Refutation, comparesMessages: Bool) {
-    rule = refutation.nearMisses.first?.rule
+  init(_ refutation: Finding, comparesMessages: Bool) {
+    rule = refutation.rule
     difference = Self.difference(refutation.nearMisses.first)
     guard comparesMessages else { return }
     if case .sent(let sent) = refutation.shown {
@@ -52,7 +52,7 @@ struct RefutationShape: Hashable {
 extension CheckReport {
   /// How the first line that shows a violation departs from Raft; nil if the replay does not reject that line.
   func shape(of target: ViolationTarget, comparesMessages: Bool) -> RefutationShape? {
-    let first = target.refutations(in: self).first ?? target.violations(in: self).first.flatMap(refutation)
+    let first = target.findings(in: self).first.flatMap(refutation)
     return first.map { RefutationShape($0, comparesMessages: comparesMessages) }
   }
 }

@@ -12,22 +12,13 @@ public enum ViolationTarget: Hashable, Sendable {
   /// If the leading event also violates a property by itself, the property is preferred, because it says more,
   /// unless the event has a trigger or is one of a recording of messages. Only its requirement keeps the lines that caused it.
   public static func all(of report: CheckReport) -> [ViolationTarget] {
-    var targets: [ViolationTarget] = []
-    if let first = report.leadingRefutation {
-      let harm = report.violations.first {
-        $0.firstUnexplained == first.position && $0.group == first.group
-      }
-      if let harm, first.trigger == nil, (report.conformance?.checkedMessages).mayEqual(0) {
-        targets.append(ViolationTarget(harm))
-      } else if let nearest = first.nearMisses.first {
-        targets.append(.step(nearest.rule))
-      }
+    var leading = report.leadingRefutation
+    if let first = leading, first.trigger == nil, (report.conformance?.checkedMessages).mayEqual(0) {
+      let harm = report.violations.first { $0.firstUnexplained == first.position && $0.group == first.group }
+      leading = harm ?? first
     }
-    targets += report.violations.map { ViolationTarget($0) }
-    targets += (report.conformance?.refutations ?? []).compactMap(\.nearMisses.first).map {
-      .step($0.rule)
-    }
-    return targets.uniqued
+    let all = leading.asList + report.violations + (report.conformance?.refutations ?? [])
+    return all.compactMap(ViolationTarget.init).uniqued
   }
 
   /// The layer of the check that finds this violation.
@@ -38,45 +29,29 @@ public enum ViolationTarget: Hashable, Sendable {
     }
   }
 
-  /// The report's instances of a `property` target; empty for a `step` target.
-  package func violations(in report: CheckReport) -> [Violation] {
-    guard case .property(let name, let kind) = self else { return [] }
-    return report.violations.filter { $0.kind == name && $0.clash.name == kind }
-  }
-
-  /// The report's instances of a `step` target; empty for a `property` target.
-  func refutations(in report: CheckReport) -> [Refutation] {
-    guard case .step(let rule) = self else { return [] }
-    return (report.conformance?.refutations ?? []).filter { $0.nearMisses.first?.rule == rule }
-  }
-
-  /// For each instance of the target in a report, the lines that the report names for it.
-  func witnesses(in report: CheckReport) -> [[Witness]] {
-    violations(in: report).map(\.witnesses) + refutations(in: report).map { $0.causes + [$0.witness] }
+  /// Its instances in a report.
+  package func findings(in report: CheckReport) -> [Finding] {
+    report.findings.filter { ViolationTarget($0) == self }
   }
 
   /// The lines of each instance of the target in a report, restricted to those of `shape` if one is given.
   func positions(
     in report: CheckReport, like shape: RefutationShape? = nil, comparesMessages: Bool = true
   ) -> [[SourcePosition]] {
-    var violations = violations(in: report)
-    var refutations = refutations(in: report)
-    if let shape {
-      func isAlike(_ refutation: Refutation) -> Bool {
-        RefutationShape(refutation, comparesMessages: comparesMessages) == shape
-      }
-      violations = violations.filter { report.refutation(of: $0).map(isAlike) ?? false }
-      refutations = refutations.filter(isAlike)
+    func isAlike(_ finding: Finding) -> Bool {
+      guard let shape else { return true }
+      return report.refutation(of: finding).map { RefutationShape($0, comparesMessages: comparesMessages) }
+        == shape
     }
-    return violations.map { $0.witnesses.map(\.position) } + refutations.map { [$0.position] }
+    return findings(in: report).filter(isAlike).map {
+      $0.isRefutation ? [$0.position] : $0.witnesses.map(\.position)
+    }
   }
 
   /// The target for the requirement that the same line fails; nil if this is not a property or the replay accepts the line.
   func step(in report: CheckReport) -> ViolationTarget? {
-    guard let violation = violations(in: report).first,
-      let nearest = report.refutation(of: violation)?.nearMisses.first
-    else { return nil }
-    return .step(nearest.rule)
+    guard let violation = findings(in: report).first, !violation.isRefutation else { return nil }
+    return report.refutation(of: violation).flatMap(ViolationTarget.init)
   }
 
   /// The name of the property or the rule, which `--only` and `explain` accept.
@@ -94,6 +69,6 @@ public enum ViolationTarget: Hashable, Sendable {
 
   /// Whether a report shows it.
   public func isShown(by report: CheckReport) -> Bool {
-    !violations(in: report).isEmpty || !refutations(in: report).isEmpty
+    !findings(in: report).isEmpty
   }
 }

@@ -2,7 +2,7 @@ extension CheckReport {
   /// The event that no step of Raft explains, if a report leads with it.
   ///
   /// Messages show only some steps, so a property may find an earlier wrong step than the replay does.
-  package var leadingRefutation: Refutation? {
+  package var leadingRefutation: Finding? {
     if let harmfulStep, conformance?.refutations.contains(harmfulStep) == true { return harmfulStep }
     guard let first = conformance?.refutations.first, leadingLayer != .facts || violations.isEmpty else {
       return nil

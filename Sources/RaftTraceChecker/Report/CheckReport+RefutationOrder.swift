@@ -13,7 +13,7 @@ extension CheckReport {
       return (refutation.term ?? Term(.max), harmful.contains(refutation.position) ? 0 : 1, place)
     }
     let misstated = Set(
-      firsts.filter { refutations[$0].nearMisses.first?.rule == .requestShowsOwnLog }.map {
+      firsts.filter { refutations[$0].rule == .requestShowsOwnLog }.map {
         refutations[$0].position
       })
     // A vote that rests on a misstated request comes after it.
@@ -25,11 +25,11 @@ extension CheckReport {
 
   /// Moves a loss of committed entries before its effects: a commit index that decreases or exceeds the log.
   mutating func leadWithLoss() {
-    guard let first = violations.first, [.commitMonotonic, .commitLeLast].contains(first.kind),
+    guard let first = violations.first, first.property == .commitMonotonic || first.property == .commitLeLast,
       let line = first.firstUnexplained,
       let loss = violations.firstIndex(where: {
         guard let cut = $0.firstUnexplained, cut.file == line.file else { return false }
-        return $0.kind == .committedNeverOverwritten && $0.group == first.group
+        return $0.property == .committedNeverOverwritten && $0.group == first.group
           && lineOrder.rank(cut) <= lineOrder.rank(line)
       })
     else { return }
@@ -37,7 +37,7 @@ extension CheckReport {
   }
 }
 
-extension Refutation {
+extension Finding {
   /// The highest term that the line, or one on which the conclusion rests, shows its server to be in.
   fileprivate var term: Term? {
     let own = causes.filter { $0.server == server }.map(\.statement) + [shown]

@@ -34,7 +34,7 @@ extension CheckReport {
     /// Every step was promised to have its line, but the lines that would make use of that were not read.
     case unusedPromise(UnusedPromise)
     /// The trace violates a property as written, but seems to omit lines.
-    case omittedLines(Violation)
+    case omittedLines(Finding)
     /// This line appends an entry at index 0, which stands for an empty log.
     case countsFromZero(SourcePosition)
   }

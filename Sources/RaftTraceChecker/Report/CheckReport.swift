@@ -39,7 +39,7 @@ public struct CheckReport: Sendable {
   /// At most `Findings.violationMaximum` per property; `PropertyResult` has the full count.
   ///
   /// They are in the order of the properties, except that a cause of the first is moved to the front.
-  public var violations: [Violation]
+  public var violations: [Finding]
   /// What the replay against Raft's steps found; nil where it was not asked for.
   package var conformance: ConformanceResult?
   /// Why the verdict cannot be `conforms`, whatever the properties say.
@@ -73,7 +73,7 @@ public struct CheckReport: Sendable {
   /// The layer whose first finding has the cause of the damage; nil if the earlier line comes first.
   var leadingLayer: CheckLayer?
   /// The finding of the replay with which the chain to the damage begins.
-  @Indirect var harmfulStep: Refutation?
+  @Indirect var harmfulStep: Finding?
   /// Whether a commit was compared with the lines of another server.
   package internal(set) var comparesCommits = false
   /// The first printed vote that counts as sent, although its server restarted before any line showed that.
@@ -91,7 +91,7 @@ public struct CheckReport: Sendable {
 
   package init(
     verdict: Verdict, events: Int, servers: [ServerID], groups: Int, properties: [PropertyResult],
-    violations: [Violation], conformance: ConformanceResult? = nil
+    violations: [Finding], conformance: ConformanceResult? = nil
   ) {
     self.verdict = verdict
     self.events = events
@@ -114,7 +114,7 @@ public struct CheckReport: Sendable {
   public func restricted(to kinds: [PropertyKind]) -> CheckReport {
     var report = self
     report.properties.removeAll { !kinds.contains($0.kind) }
-    report.violations.removeAll { !kinds.contains($0.kind) }
+    report.violations.removeAll { $0.property.map(kinds.contains) == false }
     report.isRestricted = true
     report.doubts.removeAll { $0.property.map(kinds.contains) == false }
     report.decide()

@@ -7,7 +7,7 @@ package enum Damage: String, CaseIterable, Sendable {
   case wrongResult
 
   /// Nil if a violation of the property need not be damage.
-  package init?(_ property: PropertyKind) {
+  package init?(_ property: PropertyKind?) {
     switch property {
     case .electionSafety: self = .twoLeaders
     case .stateMachineSafety: self = .differentEntries
@@ -26,9 +26,10 @@ package enum Damage: String, CaseIterable, Sendable {
     }
   }
 
-  package init?(_ violation: Violation) {
-    let isLoss = if case .durableEntriesLost = violation.clash { true } else { false }
-    guard let damage = isLoss ? .lostEntry : Damage(violation.kind) else { return nil }
+  package init?(_ finding: Finding) {
+    let isLoss = if case .durableEntriesLost = finding.clash { true } else { false }
+    let ofStep = finding.nearMisses.first.flatMap { Damage($0.rule) }
+    guard let damage = isLoss ? .lostEntry : Damage(finding.property) ?? ofStep else { return nil }
     self = damage
   }
 }
@@ -36,8 +37,8 @@ package enum Damage: String, CaseIterable, Sendable {
 extension CheckReport {
   /// The kinds of damage that the trace proves.
   package var damage: [Damage] {
-    let rules = (conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.rule)
-    let shown = violations.compactMap { Damage($0) } + rules.compactMap { Damage($0) }
+    let rules = findings.flatMap(\.nearMisses).map(\.rule)
+    let shown = findings.compactMap { Damage($0) } + rules.compactMap { Damage($0) }
     return Damage.allCases.filter(shown.contains)
   }
 }

@@ -16,14 +16,14 @@ extension CheckReport {
     if let habit = cited.first(where: { $0 != .commitForEachEntry || damage.isEmpty }) { return habit }
     if own.contains(where: \.replacesEntryRightAfterCommit) { return .commitBeforeAppend }
     guard damage.isEmpty else { return nil }
-    if own.contains(where: { $0.kind == .commitLeLast }) { return .commitBeforeAppend }
-    if own.contains(where: { $0.kind == .appliedLeCommit }) { return .applyBeforeCommit }
-    let rule = conformance?.refutations.first { $0.group == group }?.nearMisses.first?.rule
+    if own.contains(where: { $0.property == .commitLeLast }) { return .commitBeforeAppend }
+    if own.contains(where: { $0.property == .appliedLeCommit }) { return .applyBeforeCommit }
+    let rule = conformance?.refutations.first { $0.group == group }?.rule
     return rule == .commitWithinLog || rule == .entriesContiguous ? .entriesWithoutLine : nil
   }
 }
 
-extension Violation {
+extension Finding {
   fileprivate var replacesEntryRightAfterCommit: Bool {
     guard case .committedEntryLost = clash, let change = witnesses.last, !change.statement.isStart else {
       return false

@@ -7,9 +7,9 @@ package struct WrittenReading: Sendable {
   /// After an omission, the properties that are violated only if no line is missing.
   package var dependentProperties: Set<PropertyKind> = []
   /// The violations whose proofs assume that no line is missing.
-  var dependentViolations: Set<Violation> = []
+  var dependentViolations: Set<Finding> = []
   /// The first violation that was set aside, and that no omitted line is shown to explain.
-  var openViolation: Violation?
+  var openViolation: Finding?
   /// Those of the groups that record appends.
   var habits: [GroupID: RecordingHabits] = [:]
 
@@ -35,7 +35,7 @@ package struct WrittenReading: Sendable {
 
   private func omitsByHabit(in group: GroupID) -> Bool { habits[group]?.omissions.isHabit == true }
 
-  func putsInDoubt(_ violation: Violation) -> Bool {
+  func putsInDoubt(_ violation: Finding) -> Bool {
     habits[violation.group]?.omissions.putInDoubt(violation.witnesses) == true
   }
 
@@ -44,7 +44,7 @@ package struct WrittenReading: Sendable {
     let step = doubted.step
     let own = habits[step.group] ?? RecordingHabits()
     switch doubted.reason {
-    case .unrecordedChange where own.omissions.putInDoubt(step.causes + [step.witness]): return nil
+    case .unrecordedChange where own.omissions.putInDoubt(step.witnesses): return nil
     // A snapshot without a line explains a skipped command.
     case .unrecordedApply:
       return Doubt(doubted, withholdsVerdict: own.recordsSnapshots || own.omissions.isEmpty)
@@ -59,7 +59,7 @@ extension CheckReport {
   ///
   /// `CheckReport.assumption` asks this first, and then states no other assumption.
   package var restsOnPrintedVote: Bool {
-    violations.allSatisfy { $0.kind == .oneVotePerTerm }
+    violations.allSatisfy { $0.property == .oneVotePerTerm }
       && violations.contains { $0.witnesses.first?.position == voteAssumedSent }
   }
 

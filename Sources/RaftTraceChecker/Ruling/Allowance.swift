@@ -12,57 +12,50 @@ struct Allowance {
 
   init(_ names: Set<String>) { self.names = names }
 
-  /// The name that allows a violation; nil if none does.
-  func name(of violation: Violation) -> String? {
-    guard !names.isEmpty, Damage(violation) == nil else { return nil }
-    return (violation.twinRules.map(\.rawValue) + [violation.kind.name]).first(where: names.contains)
+  /// The finding with only those broken rules that are not allowed; nil if all of it is.
+  func remainder(of finding: Finding) -> Finding? {
+    guard !names.isEmpty else { return finding }
+    guard finding.isRefutation else { return allowances(of: finding).isEmpty ? finding : nil }
+    var rest = finding
+    rest.nearMisses.removeAll { name(of: $0, in: finding) != nil }
+    return rest.nearMisses.isEmpty && !finding.nearMisses.isEmpty ? nil : rest
   }
 
-  private func name(of miss: NearMiss, in step: Refutation) -> String? {
-    guard !names.isEmpty, Damage(miss.rule) == nil else { return nil }
+  /// The names that allow a violation, or some rules of a refutation.
+  private func allowances(of finding: Finding) -> [String] {
+    if finding.isRefutation { return finding.nearMisses.compactMap { name(of: $0, in: finding) } }
+    guard Damage(finding) == nil else { return [] }
+    return (finding.brokenRules.map(\.name) + [finding.name]).first(where: names.contains).asList
+  }
+
+  private func name(of miss: NearMiss, in step: Finding) -> String? {
+    guard Damage(miss.rule) == nil else { return nil }
     let twins = PropertyKind.all.filter { $0.rules.contains(miss.rule) }
-    let broader = step.recordedFault?.broaderRule?.rawValue
+    let broader = step.recordedFault?.broaderRule?.name
     return ([miss.rule.name] + twins.map(\.name) + broader.asList).first(where: names.contains)
   }
 
-  func covers(_ doubt: Doubt) -> Bool {
-    switch doubt.subject {
-    case .violation(let violation): name(of: violation) != nil
-    case .step(let step): remainder(of: step) == nil
-    }
-  }
-
-  /// The step with only those broken rules that are not allowed; nil if all are.
-  func remainder(of step: Refutation) -> Refutation? {
-    var rest = step
-    rest.nearMisses.removeAll { name(of: $0, in: step) != nil }
-    return rest.nearMisses.isEmpty && !step.nearMisses.isEmpty ? nil : rest
-  }
-
   /// Both layers may find the same step, so the count is that of the layer which found more.
-  func departures(among violations: [Violation], _ steps: [Refutation]) -> [AllowedDeparture] {
-    names.sorted().compactMap { allowed in
-      let violations = violations.filter { name(of: $0) == allowed }
-      let steps = steps.filter { step in step.nearMisses.contains { name(of: $0, in: step) == allowed } }
-      let lines =
-        steps.map(\.position) + violations.compactMap { $0.firstUnexplained ?? $0.witnesses.last?.position }
-      return lines.min().map {
-        AllowedDeparture(name: allowed, count: max(violations.totalCount, steps.totalCount), first: $0)
-      }
+  func departures(among findings: [Finding]) -> [AllowedDeparture] {
+    names.sorted().compactMap { name in
+      let allowed = findings.filter { allowances(of: $0).contains(name) }
+      let stepCount = allowed.filter(\.isRefutation).totalCount
+      let count = max(stepCount, allowed.totalCount - stepCount)
+      return allowed.map(\.position).min().map { AllowedDeparture(name: name, count: count, first: $0) }
     }
   }
 }
 
-extension Violation {
+extension Finding {
   /// The rules whose departure it is; state that is lost in a restart breaks another rule than state that a handler changes.
-  var twinRules: [Rule] {
+  var brokenRules: [Rule] {
     let hasRestart = witnesses.dropFirst().contains(where: \.statement.isStart)
     switch clash {
     case .voteForgotten: return [hasRestart ? .restartKeepsVote : .voteIsKept]
     case .termFell: return [hasRestart ? .restartKeepsTerm : .termDoesNotFall]
     case .entryGap: return [.entriesContiguous]
     case .durableEntriesLost: return []
-    default: return kind.rules
+    default: return rules
     }
   }
 }

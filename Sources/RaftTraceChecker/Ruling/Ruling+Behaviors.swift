@@ -24,8 +24,8 @@ extension Ruling {
     // Two leaders of one epoch are a fault in any protocol that has both.
     guard behavior.resemblesRaft else {
       raise(
-        Objection(need: "a variable or a message that only Raft has", coversSort: true),
-        toViolations: { $0.group == group && $0.kind != .electionSafety }, toSteps: { $0.group == group })
+        Objection(need: "a variable or a message that only Raft has", coversSort: true)
+      ) { $0.group == group && $0.property != .electionSafety }
       frame.conformance?.removeDeviations { $0.group == group }
       return
     }
@@ -45,18 +45,12 @@ extension Ruling {
       }
       return !confirmed.contains(position)
     }
-    func isVoid(_ refutation: Refutation) -> Bool {
-      refutation.group == group
-        && isUnproven(refutation.nearMisses.map(\.rule), at: refutation.position)
-    }
-    func lacksProof(_ violation: Violation) -> Bool {
-      violation.group == group
-        && isUnproven(violation.kind.rules, at: violation.witnesses.last?.position)
+    func isVoid(_ finding: Finding) -> Bool {
+      finding.group == group && isUnproven(finding.rules, at: finding.step.position)
     }
     // Votes that were not read contradict nothing.
     raise(
-      Objection(need: "the servers' votes and messages", isShown: true), toViolations: lacksProof,
-      toSteps: isVoid)
+      Objection(need: "the servers' votes and messages", isShown: true), to: isVoid)
     frame.conformance?.removeDeviations(where: isVoid)
   }
 
@@ -74,17 +68,13 @@ extension Ruling {
       let step = position.flatMap(index.step) ?? first
       return Self.rulesAboutVoters.contains(rule) && step >= first && !confirmed.contains(step)
     }
-    func isVoid(_ step: Refutation) -> Bool {
-      step.group == group && step.nearMisses.contains { isUnproven($0.rule, at: step.position) }
+    func isVoid(_ finding: Finding) -> Bool {
+      guard finding.group == group else { return false }
+      if finding.isRefutation { return finding.rules.contains { isUnproven($0, at: finding.position) } }
+      return isUnproven(finding.rule, at: finding.witnesses.map(\.position).max())
     }
     let need = "the configuration that each server uses"
-    raise(
-      Objection(need: need, coversSort: true),
-      toViolations: {
-        $0.group == group
-          && isUnproven($0.kind.rule, at: $0.witnesses.map(\.position).max())
-      },
-      toSteps: isVoid)
+    raise(Objection(need: need, coversSort: true), to: isVoid)
     frame.conformance?.removeDeviations(where: isVoid)
     guard index.unreadMembership != nil else { return }
     for kind in [PropertyKind.leaderHasQuorum, .commitQuorum] { doubtedProperties[kind] = need }
@@ -105,11 +95,11 @@ extension Ruling {
 
   private mutating func addFindings(of behavior: CheckedBehavior, isStrict: Bool) {
     for violation in BehaviorIndex(behavior, configurations: frame.configurations).violationsInLogs {
-      guard let i = frame.properties.firstIndex(where: { $0.kind == violation.kind }),
-        !standingViolations.contains(where: { $0.kind == violation.kind })
+      guard let i = frame.properties.firstIndex(where: { $0.kind == violation.property }),
+        !standing.contains(where: { $0.property == violation.property })
       else { continue }
       frame.properties[i].facts += 1
-      add(violations: [violation])
+      add([violation])
     }
     let found = report
     let conformance = found.conformance
@@ -135,11 +125,11 @@ extension Ruling {
   }
 
   /// Puts a step in front, and adds it if the replay has no refutation for its line and rule.
-  private mutating func lead(with step: Refutation) {
-    let known = standingRefutations.first {
-      $0.position == step.position && $0.nearMisses.first?.rule == step.nearMisses.first?.rule
+  private mutating func lead(with step: Finding) {
+    let known = standing.first {
+      $0.isRefutation && $0.position == step.position && $0.rule == step.rule
     }
-    if known == nil { add(refutations: [step]) }
+    if known == nil { add([step]) }
     leadingSteps = leadingSteps.suffix(ConformanceResult.refutationMaximum) + [known?.alone ?? step]
   }
 
@@ -148,9 +138,10 @@ extension Ruling {
     let faults = Set(odd.map(\.ground))
     frame.oddSteps[findings.index.group] = findings.unrelated(to: nil).map(findings.index.wrongStep)
     raise(
-      Objection(need: "harm from the steps that depart from it", coversSort: true),
-      toViolations: { faults.contains(.violated($0.alone)) }, toSteps: { faults.contains(.refuted($0.alone)) }
-    )
+      Objection(need: "harm from the steps that depart from it", coversSort: true)
+    ) {
+      faults.contains($0.isRefutation ? .refuted($0.alone) : .violated($0.alone))
+    }
   }
 }
 
@@ -184,6 +175,10 @@ extension CheckedBehavior {
           }
       }
   }
+}
+
+extension Finding {
+  package var violatesGuarantee: Bool { property.map(PropertyKind.guarantees.contains) ?? false }
 }
 
 extension PropertyKind {

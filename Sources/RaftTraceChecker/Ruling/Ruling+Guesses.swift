@@ -10,17 +10,14 @@ extension Ruling {
     guard !files.isEmpty else { return }
     guard !symbols.run.trustsGuess else { return frame.guess = .trusted }
     func isGuessed(_ lines: [Witness]) -> Bool { lines.contains { files.contains($0.position.file) } }
-    let proofs = standingViolations.map(\.witnesses) + standingRefutations.map { $0.causes + [$0.witness] }
-    guard !proofs.allSatisfy(isGuessed) else { return frame.guess = .unconfirmed }
-    raise(
-      Objection(coversSort: true), toViolations: { isGuessed($0.witnesses) },
-      toSteps: { isGuessed($0.causes + [$0.witness]) })
+    guard !standing.allSatisfy({ isGuessed($0.witnesses) }) else { return frame.guess = .unconfirmed }
+    raise(Objection(coversSort: true)) { isGuessed($0.witnesses) }
   }
 
   /// A term that falls in a program's prints is mostly that of an earlier run, whose lines may lie among the others there.
   mutating func object(toFallingTermsIn files: Set<FileID>) {
-    let falls = standingViolations.filter {
-      $0.kind == .termMonotonic && $0.witnesses.contains { files.contains($0.position.file) }
+    let falls = standing.filter {
+      $0.property == .termMonotonic && $0.witnesses.contains { files.contains($0.position.file) }
     }
     func overlapsFall(_ lines: [Witness], in group: GroupID) -> Bool {
       falls.contains {
@@ -28,13 +25,11 @@ extension Ruling {
           && lines.begins(beforeEndOf: $0.witnesses)
       }
     }
-    raise(
-      Objection(need: "that the lines are of one run", coversSort: true),
-      toViolations: { falls.contains($0) || overlapsFall($0.witnesses, in: $0.group) },
-      toSteps: {
-        $0.firstRule == .termDoesNotFall && files.contains($0.position.file)
-          || overlapsFall($0.causes + [$0.witness], in: $0.group)
-      })
+    raise(Objection(need: "that the lines are of one run", coversSort: true)) { finding in
+      let lowersTerm = finding.isRefutation && finding.rule == .termDoesNotFall
+      let isFall = falls.contains(finding) || lowersTerm && files.contains(finding.position.file)
+      return isFall || overlapsFall(finding.witnesses, in: finding.group)
+    }
   }
 
   /// Withholds the `conforms` of a check that could not use the user's promise.

@@ -18,8 +18,9 @@ extension Ruling {
       return true
     }
     let objection = Objection(need: ServerNames.clusterNeed)
-    raise(objection, toViolations: { spansGap($0.witnesses, $0.group, $0.kind) })
-    raise(objection, toSteps: { spansGap($0.causes + [$0.witness], $0.group, nil) })
+    // The reservation names a property if it can.
+    raise(objection) { !$0.isRefutation && spansGap($0.witnesses, $0.group, $0.property) }
+    raise(objection) { spansGap($0.witnesses, $0.group, nil) }
     frame.reservation = first ?? frame.reservation
   }
 
@@ -30,29 +31,21 @@ extension Ruling {
   mutating func prefer(_ narrower: Ruling, _ lifetimes: ClusterLifetimes) {
     let late = lifetimes.groupsDecidedLate
     let united = lifetimes.groupsUnitedLate.subtracting(late)
-    let doubted: [(group: GroupID, property: PropertyKind?)] =
-      standingViolations.map { ($0.group, $0.kind) } + standingRefutations.map { ($0.group, nil) }
-    let needsSteps = standingRefutations.contains { !united.contains($0.group) }
-    var violations = narrower.standingViolations
-    var steps = needsSteps ? narrower.standingRefutations : []
-    for i in violations.indices { violations[i].group = symbols.group(ofScope: violations[i].group) }
-    for i in steps.indices { steps[i].group = symbols.group(ofScope: steps[i].group) }
-    raise(
-      Objection(need: ServerNames.clusterNeed, coversSort: true),
-      toViolations: { !united.contains($0.group) },
-      toSteps: { !united.contains($0.group) })
+    let doubted = standing.filter { !$0.isRefutation } + standing.filter(\.isRefutation)
+    let needsSteps = doubted.contains { $0.isRefutation && !united.contains($0.group) }
+    var preferred = narrower.standing.filter { needsSteps || !$0.isRefutation }
+    for i in preferred.indices { preferred[i].group = symbols.group(ofScope: preferred[i].group) }
+    raise(Objection(need: ServerNames.clusterNeed, coversSort: true)) { !united.contains($0.group) }
     let decided = late.union(united)
-    add(
-      violations: violations.filter { !decided.contains($0.group) },
-      refutations: steps.filter { !decided.contains($0.group) })
-    let violated = Set(standingViolations.map(\.kind))
+    add(preferred.filter { !decided.contains($0.group) })
+    let violated = Set(standing.compactMap(\.property))
     for i in frame.properties.indices where united.isEmpty && violated.contains(frame.properties[i].kind) {
       frame.properties[i].facts = narrower.frame.properties[i].facts
     }
     guard !hasProof else { return }
-    for (group, property) in doubted {
-      guard let restart = lifetimes.undecided.first(where: { $0.group == group }) else { continue }
-      return frame.reservation = .undecidedRestart(restart, violates: property)
+    for finding in doubted {
+      guard let restart = lifetimes.undecided.first(where: { $0.group == finding.group }) else { continue }
+      return frame.reservation = .undecidedRestart(restart, violates: finding.property)
     }
     if doubted.contains(where: { late.contains($0.group) }) { frame.reservation = .lifetimesDecidedLate }
   }

@@ -3,14 +3,14 @@ extension Ruling {
   private static let lackOfOrder = Objection(need: "the order of the events")
 
   /// The properties whose violations compare what servers state, in whatever order they state it.
-  private static let orderIndependent: Set<PropertyKind> = [
+  private static let orderIndependent: Set<PropertyKind?> = [
     .electionSafety, .stateMachineSafety, .stateHashAgrees,
   ]
 
   /// Two commits that do not state their own entries have a longer proof.
-  private static func restsOnOrder(_ violation: Violation) -> Bool {
-    !orderIndependent.contains(violation.kind)
-      || violation.kind == .stateMachineSafety && violation.witnesses.count > 2
+  private static func restsOnOrder(_ violation: Finding) -> Bool {
+    !orderIndependent.contains(violation.property)
+      || violation.property == .stateMachineSafety && violation.witnesses.count > 2
   }
 
   /// Also withholds a `conforms` that would rest on unread lines.
@@ -19,7 +19,7 @@ extension Ruling {
     frame.separateScopes = doubts.separateScopes
     if symbols.firstUnorderedFile != nil { frame.conformance?.deviations = [] }
     if let file = symbols.firstUnorderedFile, hasProof {
-      raise(Self.lackOfOrder, toViolations: { Self.restsOnOrder($0) })
+      raise(Self.lackOfOrder) { Self.restsOnOrder($0) }
       objectToReplay()
       frame.reservation = .unknownOrder(file: file)
     } else if let place = objectToDisorder(lifetimes).map(symbols.located) {
@@ -35,7 +35,7 @@ extension Ruling {
   }
 
   private mutating func objectToReplay() {
-    raise(Self.lackOfOrder, toSteps: { _ in true })
+    raise(Self.lackOfOrder, to: \.isRefutation)
     frame.conformance = nil
   }
 
@@ -48,16 +48,13 @@ extension Ruling {
 
   /// Lifetimes are told apart by the order of each server's lines, so a doubt about any log affects every finding.
   private mutating func objectToDivision(into lifetimes: ClusterLifetimes) -> SourcePosition? {
-    let violations = standingViolations.filter { lifetimes.dependsOnOrder($0.group) }
-    let steps = standingRefutations.filter { lifetimes.dependsOnOrder($0.group) }
-    let lines = violations.flatMap(\.witnesses).map(\.position) + steps.map(\.position)
+    let affected = standing.filter { lifetimes.dependsOnOrder($0.group) }
+    let cited = affected.filter { !$0.isRefutation }.flatMap(\.witnesses)
+    let lines = cited.map(\.position) + affected.filter(\.isRefutation).map(\.position)
     let disorder = frame.orderDoubts.first { $0.cause != .filesNotAdjacent }
     guard !lines.isEmpty, let place = disorder?.position ?? lines.first(where: isOnPage) else { return nil }
-    raise(
-      Objection(need: Self.lackOfOrder.need, coversSort: true),
-      toViolations: { lifetimes.dependsOnOrder($0.group) },
-      toSteps: { lifetimes.dependsOnOrder($0.group) })
-    frame.groupsViolatingInOrder = Set(violations.map(\.group) + steps.map(\.group))
+    raise(Objection(need: Self.lackOfOrder.need, coversSort: true)) { lifetimes.dependsOnOrder($0.group) }
+    frame.groupsViolatingInOrder = Set(affected.map(\.group))
     return place
   }
 
@@ -120,15 +117,15 @@ extension Ruling {
       }?.position
     }
     var first: SourcePosition?
-    func isInDoubt(_ violation: Violation) -> Bool {
-      guard Self.restsOnOrder(violation) else { return false }
+    func isInDoubt(_ violation: Finding) -> Bool {
+      guard !violation.isRefutation, Self.restsOnOrder(violation) else { return false }
       let doubt = step(within: violation.witnesses) ?? tie(within: violation.witnesses)
       first = first ?? doubt
       return doubt != nil
     }
-    raise(Self.lackOfOrder, toViolations: isInDoubt)
+    raise(Self.lackOfOrder, to: isInDoubt)
     // The replay of a complete source carries a server's whole state from line to line.
-    let refuted = standingRefutations.map(\.position)
+    let refuted = standing.filter(\.isRefutation).map(\.position)
     let refutedFiles = Set(refuted.map { symbols.path(of: $0.file) })
     let doubt =
       orderDoubts.first { refutedFiles.contains(symbols.path(of: $0.position.file)) }?.position

@@ -2,8 +2,10 @@
 extension Ruling {
   /// A finding must not rest on two names of one server, or on one name of several.
   mutating func object(by names: ServerNames) {
-    raise(Objection(coversSort: true), toViolations: { $0.clash.isVoid(names.symbols) })
-    raise(Objection(need: ServerNames.clusterNeed, coversSort: true), toViolations: names.isAmbiguous)
+    raise(Objection(coversSort: true)) { !$0.isRefutation && $0.clash.isVoid(names.symbols) }
+    raise(Objection(need: ServerNames.clusterNeed, coversSort: true)) {
+      !$0.isRefutation && names.isAmbiguous($0)
+    }
   }
 
   /// A finding must not rely on a server's lines after a restart that its old process seems to have survived.
@@ -21,10 +23,8 @@ extension Ruling {
       if isViolation { first = first ?? instance }
       return instance != nil
     }
-    frame.conformance?.removeDeviations { isAffected($0.lines, $0.group, isViolation: false) }
-    raise(
-      Objection(need: "which process wrote each line"), toViolations: { isAffected($0.witnesses, $0.group) },
-      toSteps: { isAffected($0.lines, $0.group) })
+    frame.conformance?.removeDeviations { isAffected($0.witnesses, $0.group, isViolation: false) }
+    raise(Objection(need: "which process wrote each line")) { isAffected($0.witnesses, $0.group) }
     if let first { frame.reservation = .killedInstance(first) }
   }
 
@@ -46,12 +46,11 @@ extension Ruling {
   /// Index 0 stands for an empty log, so a finding must not rest on the logs of a trace that has an entry there.
   mutating func object(toCountingFromZeroAt lines: [GroupID: SourcePosition]) {
     guard let line = lines.values.min(), !symbols.hasServerLogs, symbols.run.kind != .model else { return }
-    let unaffected: [PropertyKind] = [.electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic]
+    let unaffected: [PropertyKind?] = [.electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic]
     let need = "entries that are numbered from 1"
-    raise(
-      Objection(need: need, coversSort: true),
-      toViolations: { lines[$0.group] != nil && !unaffected.contains($0.kind) },
-      toSteps: { lines[$0.group] != nil })
+    raise(Objection(need: need, coversSort: true)) {
+      lines[$0.group] != nil && !unaffected.contains($0.property)
+    }
     frame.properties = frame.properties.map {
       unaffected.contains($0.kind) ? $0 : PropertyResult($0.kind, lacking: need)
     }
@@ -62,9 +61,7 @@ extension Ruling {
   /// A finding must not compare the files of separate runs.
   mutating func object(toComparing files: (String, String)) {
     frame.conformance?.removeDeviations(where: \.spansFiles)
-    raise(
-      Objection(need: ServerNames.clusterNeed),
-      toViolations: { Set($0.witnesses.map(\.position.file)).count > 1 }, toSteps: \.spansFiles)
+    raise(Objection(need: ServerNames.clusterNeed), to: \.spansFiles)
     frame.reservation = .separateRuns(files.0, files.1)
   }
 
@@ -72,12 +69,11 @@ extension Ruling {
   mutating func objectToMixedRuns() {
     let mixed = symbols.run.mixedRuns
     guard !mixed.isEmpty else { return }
-    let departures = standingRefutations + (frame.conformance?.departures ?? [])
-    let groups = standingViolations.map(\.group) + departures.map(\.group) + frame.doubts.map(\.group)
-    guard let first = groups.compactMap({ mixed[$0] }).min().map(symbols.located) else { return }
+    let all = standing + (frame.conformance?.departures ?? []) + frame.doubts.map(\.finding)
+    guard let first = all.compactMap({ mixed[$0.group] }).min().map(symbols.located) else { return }
     raise(
-      Objection(need: "which test printed each line", coversSort: true),
-      toViolations: { mixed[$0.group] != nil }, toSteps: { mixed[$0.group] != nil })
+      Objection(need: "which test printed each line", coversSort: true)
+    ) { mixed[$0.group] != nil }
     frame.conformance?.removeDeviations { mixed[$0.group] != nil }
     frame.doubts.removeAll { mixed[$0.group] != nil }
     frame.mixedGroups = Set(mixed.keys)
@@ -92,11 +88,11 @@ extension Ruling {
       .leaderHasVotes, .countedVotesArrived, .commitNeedsQuorum, .readNeedsQuorum, .acknowledgesOnlyVerified,
       .matchWasAcknowledged, .matchWithinLog,
     ]
-    func countsOutdated(_ line: Refutation) -> Bool {
+    func countsOutdated(_ line: Finding) -> Bool {
       line.nearMisses.allSatisfy { counting.contains($0.rule) }
         && terms.mayHaveCountedOutdatedResponse(line.server, in: line.group)
     }
-    func reliesOnOutdated(_ violation: Violation) -> Bool {
+    func reliesOnOutdated(_ violation: Finding) -> Bool {
       switch violation.clash {
       case .electedWithoutQuorum(let server, _, _, _), .committedWithoutQuorum(let server, _, _, _, _):
         return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
@@ -117,11 +113,11 @@ extension Ruling {
       }
     }
     let need = "the term in which each message was built"
-    raise(
-      Objection(need: need, coversSort: true, isShown: true),
-      toViolations: { [.leaderHasQuorum, .commitQuorum].contains($0.kind) && reliesOnOutdated($0) },
-      toSteps: countsOutdated)
-    raise(Objection(need: need, isShown: true), toViolations: reliesOnOutdated)
+    raise(Objection(need: need, coversSort: true, isShown: true)) { finding in
+      if finding.isRefutation { return countsOutdated(finding) }
+      return [.leaderHasQuorum, .commitQuorum].contains(finding.property) && reliesOnOutdated(finding)
+    }
+    raise(Objection(need: need, isShown: true)) { !$0.isRefutation && reliesOnOutdated($0) }
   }
 }
 
@@ -132,10 +128,6 @@ extension Statement {
   }
 }
 
-extension Refutation {
-  fileprivate var lines: [Witness] {
-    causes + [Witness(position: position, server: server, statement: shown)]
-  }
-
-  fileprivate var spansFiles: Bool { causes.contains { $0.position.file != position.file } }
+extension Finding {
+  fileprivate var spansFiles: Bool { Set(witnesses.map(\.position.file)).count > 1 }
 }

@@ -25,10 +25,9 @@ struct Ruling {
   /// Whether the order of reading is that of cause and effect.
   var isInOrder = true
   /// The wrong steps of a model's behaviors, the one to lead with last, and the step that each violation follows from.
-  var leadingSteps: [Refutation] = []
-  var blamedLines: [Violation: SourcePosition] = [:]
-  private var violations: [(finding: Violation, objection: Objection?)] = []
-  private var refutations: [(finding: Refutation, objection: Objection?)] = []
+  var leadingSteps: [Finding] = []
+  var blamedLines: [Finding: SourcePosition] = [:]
+  private var findings: [(finding: Finding, objection: Objection?)] = []
 
   /// - Parameter found: has the findings of both layers.
   init(_ found: CheckReport, symbols: TraceSymbols) {
@@ -36,46 +35,33 @@ struct Ruling {
     frame = found
     frame.violations = []
     frame.conformance?.refutations = []
-    add(violations: found.violations, refutations: found.conformance?.refutations ?? [])
+    add(found.findings)
   }
 
-  mutating func add(violations: [Violation] = [], refutations: [Refutation] = []) {
-    self.violations += violations.map { ($0, nil) }
-    self.refutations += refutations.map { ($0, nil) }
-  }
+  mutating func add(_ further: [Finding]) { findings += further.map { ($0, nil) } }
 
   /// The findings to which there is no objection.
-  var standingViolations: [Violation] { violations.filter { $0.objection == nil }.map(\.finding) }
-  var standingRefutations: [Refutation] { refutations.filter { $0.objection == nil }.map(\.finding) }
+  var standing: [Finding] { findings.filter { $0.objection == nil }.map(\.finding) }
 
-  var hasProof: Bool {
-    violations.contains { $0.objection == nil } || refutations.contains { $0.objection == nil }
-  }
+  var hasProof: Bool { findings.contains { $0.objection == nil } }
 
-  mutating func raise(
-    _ objection: Objection, toViolations isVoid: (Violation) -> Bool = { _ in false },
-    toSteps isExplained: (Refutation) -> Bool = { _ in false }
-  ) {
-    for i in refutations.indices where refutations[i].objection == nil && isExplained(refutations[i].finding)
-    {
-      refutations[i].objection = objection
-    }
-    for i in violations.indices where violations[i].objection == nil && isVoid(violations[i].finding) {
-      violations[i].objection = objection
+  mutating func raise(_ objection: Objection, to isVoid: (Finding) -> Bool) {
+    for i in findings.indices where findings[i].objection == nil && isVoid(findings[i].finding) {
+      findings[i].objection = objection
     }
   }
 
   var report: CheckReport {
     let allowance = Allowance(symbols.run.allowedNames)
-    let standing = standingViolations
-    let standingSteps = standingRefutations
-    let proven = standing.filter { allowance.name(of: $0) == nil }
-    let steps = standingSteps.compactMap(allowance.remainder)
+    let standing = standing
+    let remaining = standing.compactMap(allowance.remainder)
+    let proven = remaining.filter { !$0.isRefutation }
+    let steps = remaining.filter(\.isRefutation)
     let suspected = frame.doubts.filter(\.withholdsVerdict).compactMap(\.suspicion?.faulty.refutation)
     var report = frame
-    report.allowed = allowance.departures(among: standing, standingSteps + suspected)
+    report.allowed = allowance.departures(among: standing + suspected)
     report.faultySteps.removeAll { allowance.remainder(of: $0.refutation) == nil }
-    report.allowedProperties = Set(standing.map(\.kind)).subtracting(proven.map(\.kind))
+    report.allowedProperties = Set(standing.compactMap(\.property)).subtracting(proven.compactMap(\.property))
     report.properties = frame.properties.map { result(of: $0, proven, allowed: report.allowedProperties) }
     report.violations = listed(proven)
     report.conformance = frame.conformance.map { result(of: $0, steps) }
@@ -89,10 +75,10 @@ struct Ruling {
     if report.reservation == nil, mayHideFinding || hasUntestedFindings {
       report.reservation = .tooManyFindings
     }
-    report.doubts += violations.compactMap { violation, objection in
-      objection?.isShown == true ? nil : objection?.need.map { Doubt(violation, need: $0) }
+    for case (let finding, let objection?) in findings where !finding.isRefutation && !objection.isShown {
+      if let need = objection.need { report.doubts.append(Doubt(finding, need: need)) }
     }
-    report.doubts.removeAll(where: allowance.covers)
+    report.doubts.removeAll { allowance.remainder(of: $0.finding) == nil }
     report.decide()
     let hasOtherReason = report.reservation != nil || report.decisiveDoubt != nil || report.isGuess
     let isReason = report.verdict == .conforms || report.verdict == .inconclusive && !hasOtherReason
@@ -110,47 +96,48 @@ struct Ruling {
 
   /// Whether findings were only counted, to which the objection to the listed ones need not apply.
   private var hasUntestedFindings: Bool {
-    violations.contains { $0.objection?.coversSort == false && $0.finding.unlistedCount > 0 }
-      || refutations.contains { $0.objection?.coversSort == false && $0.finding.unlistedCount > 0 }
+    findings.contains { $0.objection?.coversSort == false && $0.finding.unlistedCount > 0 }
   }
 
-  private func listed(_ proven: [Violation]) -> [Violation] {
-    var counts: [PropertyKind: Int] = [:]
+  private func listed(_ proven: [Finding]) -> [Finding] {
+    var counts: [PropertyKind?: Int] = [:]
     return proven.compactMap { violation in
-      counts[violation.kind, default: 0] += 1
-      return counts[violation.kind, default: 0] <= Findings.violationMaximum ? violation.alone : nil
+      counts[violation.property, default: 0] += 1
+      return counts[violation.property, default: 0] <= Findings.violationMaximum ? violation.alone : nil
     }
   }
 
-  private func result(of tested: PropertyResult, _ proven: [Violation], allowed: Set<PropertyKind>)
+  private func result(of tested: PropertyResult, _ proven: [Finding], allowed: Set<PropertyKind>)
     -> PropertyResult
   {
     let kind = tested.kind
-    let count = proven.lazy.filter { $0.kind == kind }.totalCount
+    let count = proven.lazy.filter { $0.property == kind }.totalCount
     if count > 0 {
       return PropertyResult(
         kind: kind, status: .violated, facts: max(tested.facts, 1), violationCount: count, missing: [])
     }
     if frame.isGuess, frame.guess == nil { return PropertyResult(guessed: kind) }
     if allowed.contains(kind) { return PropertyResult(kind, lacking: "damage from the allowed steps") }
-    let objected = violations.last { $0.finding.kind == kind && $0.objection?.need != nil }?.objection?.need
+    let objected = findings.last { $0.finding.property == kind && $0.objection?.need != nil }?.objection?.need
     let doubted = tested.status == .held ? doubtedProperties[kind] : nil
     return (objected ?? doubted).map { PropertyResult(kind, lacking: $0) } ?? tested
   }
 
-  private func result(of replay: ConformanceResult, _ steps: [Refutation]) -> ConformanceResult {
+  private func result(of replay: ConformanceResult, _ steps: [Finding]) -> ConformanceResult {
     var result = replay
     result.refutations = steps
     result.settleStatus()
     result.refutations = steps.prefix(ConformanceResult.refutationMaximum).map(\.alone)
-    if steps.isEmpty, refutations.contains(where: { $0.objection != nil }) { result.status = .inconclusive }
+    if steps.isEmpty, findings.contains(where: { $0.finding.isRefutation && $0.objection != nil }) {
+      result.status = .inconclusive
+    }
     return result
   }
 }
 
 extension ConformanceResult {
   /// Moves a refutation to the front.
-  mutating func lead(with refutation: Refutation) {
+  mutating func lead(with refutation: Finding) {
     refutations = [refutation] + refutations.filter { $0 != refutation }.prefix(Self.refutationMaximum - 1)
   }
 }

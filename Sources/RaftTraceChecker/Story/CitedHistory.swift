@@ -39,9 +39,9 @@ struct CitedHistory {
   }
 
   /// - Parameter traced: the wrong step; a server's log reports a loss of state better than it shows steps.
-  func cause(of violation: Violation, traced: FaultyStep?) -> ViolationStory.Cause {
+  func cause(of violation: Finding, traced: FaultyStep?) -> ViolationStory.Cause {
     let isExplained = traced != nil && !report.isFromIncidentalLines(violation.group)
-    if Self.needsDurability.contains(violation.kind), !isExplained {
+    if violation.property.map(Self.needsDurability.contains) == true, !isExplained {
       let story = proof + context
       let losses = discontinuities.filter { loss in
         // A later line of the same log gives the order even if the clocks disagree.
@@ -169,7 +169,7 @@ struct CitedHistory {
   }
 
   /// The lines that complete violations after the end of the proof, in order.
-  func damage(of violations: [Violation]) -> [ViolationStory.Consequence] {
+  func damage(of violations: [Finding]) -> [ViolationStory.Consequence] {
     let ends = violations.compactMap { violation -> ViolationStory.Consequence? in
       let last = violation.witnesses.last { end in
         (violation.witnesses + proof).allSatisfy { order.isNotAfter($0.line, end.line) }

@@ -18,7 +18,7 @@ package struct StepInputs {
     // A restart is only the context of a step that the six rules blame for another reason than a lost promise.
     let ignoresRestarts = story.traced.map { $0.fault.rule != .voteIsKept && !$0.fault.isInRestart } ?? false
     cited = Set(story.steps.filter { !ignoresRestarts || $0.statement?.isStart != true }.map(\.position))
-    trigger = story.subject.refutation?.trigger?.position
+    trigger = story.subject.trigger?.position
     switch (story.traced?.fault, own[last].kind) {
     case (.commitsOutOfOrder?, _), (.appendsAfterSteppingDown?, _), (_, .clientReturned):
       endsEarlierWork = true

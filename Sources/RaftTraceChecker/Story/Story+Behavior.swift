@@ -35,7 +35,7 @@ extension Story {
     guard let violation = step.ground.violation else {
       return step.isCertain ? .wrong : .probablyWrong
     }
-    return Damage(violation.kind) == nil ? .wrong : .nobody
+    return Damage(violation.property) == nil ? .wrong : .nobody
   }
 
   /// The wrong step, the last, the violation, the evidence, and then the steps that wrote related values.

@@ -55,12 +55,12 @@ package struct Story: Sendable {
 
 extension Story {
   /// A step that is no violation: a deviation, or the suspect of a failed test.
-  package init(of refutation: Refutation, as blame: Blame, _ report: CheckReport) {
+  package init(of refutation: Finding, as blame: Blame, _ report: CheckReport) {
     let lines =
       refutation.causes.map { ViolationStory.Step($0, .proof) } + [
-        ViolationStory.Step(refutation.witness, .cause)
+        ViolationStory.Step(refutation.step, .cause)
       ]
-    self = StoryBuilder(.refutation(refutation), lines: lines, report, StepOrder(report)).story(blame: blame)
+    self = StoryBuilder(refutation, lines: lines, report, StepOrder(report)).story(blame: blame)
   }
 }
 

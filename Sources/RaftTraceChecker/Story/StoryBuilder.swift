@@ -13,7 +13,7 @@ struct StoryBuilder {
     case context
   }
 
-  private let subject: ViolationStory.Subject
+  private let subject: Finding
   private let record: TermDecisions
   private let order: StepOrder
   private var steps: [Story.Step] = []
@@ -24,20 +24,20 @@ struct StoryBuilder {
   ///   - lines: the proof with its cause and context, in order.
   ///   - traced: the cause, if the six rules found it.
   init(
-    _ subject: ViolationStory.Subject, lines: [ViolationStory.Step], traced: FaultyStep? = nil,
+    _ subject: Finding, lines: [ViolationStory.Step], traced: FaultyStep? = nil,
     _ report: CheckReport, _ order: StepOrder
   ) {
     self.subject = subject
     self.order = order
     record = TermDecisions(of: subject.group, in: report)
-    let proof = subject.proof.map(\.position)
+    let proof = subject.witnesses.map(\.position)
     let end = lines.last { line in
-      subject.refutation.map { $0.position == line.position } ?? proof.contains(line.position)
+      subject.isRefutation ? subject.position == line.position : proof.contains(line.position)
     }
     self.end = end
     let cited = Self.withoutEmptyStart(lines, of: subject)
     let wrong = cited.last { $0.part == .cause }?.position
-    let beginning = [subject.refutation?.trigger?.position, cited.first { $0.part == .proof }?.position]
+    let beginning = [subject.trigger?.position, cited.first { $0.part == .proof }?.position]
     let premises = traced?.evidence.map(\.position) ?? beginning.compactMap(\.self)
     let byLine = Dictionary(grouping: cited, by: \.position)
     steps = cited.map(\.position).uniqued.map { line in
@@ -60,7 +60,7 @@ struct StoryBuilder {
         step.part = .wrongStep
       } else if line == end?.position {
         step.part = .damage
-        step.harm = subject.violation?.clash
+        step.harm = subject.isRefutation ? nil : subject.clash
       }
       return step
     }
@@ -81,8 +81,8 @@ struct StoryBuilder {
   /// Adds the lines at which later violations show, and the decisions that clash in them.
   mutating func add(damage: [ViolationStory.Consequence]) {
     let shown = damage.filter { $0.clash.shows(at: $0.step.statement) }
-    let isDamageItself = subject.violation.flatMap { Damage($0.kind) } != nil
-    let gravest = isDamageItself ? nil : shown.first { Damage($0.violation.kind) != nil } ?? shown.last
+    let isDamageItself = Damage(subject.property) != nil
+    let gravest = isDamageItself ? nil : shown.first { Damage($0.violation.property) != nil } ?? shown.last
     // The line of the gravest damage may have been added as an origin.
     steps.removeAll { $0.isContext && $0.position == gravest?.step.position }
     for consequence in gravest.asList + shown where !has(consequence.step.position) {
@@ -93,7 +93,7 @@ struct StoryBuilder {
           harm: consequence.clash))
     }
     if gravest == nil, !isDamageItself { addElectionByWrongVote() }
-    for consequence in gravest.asList + shown where Damage(consequence.violation.kind) != nil {
+    for consequence in gravest.asList + shown where Damage(consequence.violation.property) != nil {
       let rank: Rank = consequence.violation == gravest?.violation ? .clashingDecision : .lesserDamage
       for decision in decisions(in: consequence.clash) {
         add(decision.witness, rank, before: consequence.step)
@@ -112,17 +112,17 @@ struct StoryBuilder {
   }
 
   /// Adds the other leader of a term, which may have been elected before the wrong step.
-  mutating func addRivalLeaders(in consequences: [Violation]) {
-    for violation in consequences where violation.kind == .electionSafety {
+  mutating func addRivalLeaders(in consequences: [Finding]) {
+    for violation in consequences where violation.property == .electionSafety {
       for election in decisions(in: violation.clash) { add(election.witness, .clashingDecision, before: end) }
     }
   }
 
   /// The first start of an empty server does not show what a restart lost.
-  private static func withoutEmptyStart(_ lines: [ViolationStory.Step], of subject: ViolationStory.Subject)
+  private static func withoutEmptyStart(_ lines: [ViolationStory.Step], of subject: Finding)
     -> [ViolationStory.Step]
   {
-    guard subject.refutation != nil, lines.map(\.position).uniqued.count > 2,
+    guard subject.isRefutation, lines.map(\.position).uniqued.count > 2,
       case .restart? = lines.last?.content,
       case .statement(.started(let state)) = lines[0].content, state.term == .known(.zero)
     else { return lines }

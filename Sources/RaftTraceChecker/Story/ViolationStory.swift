@@ -4,12 +4,6 @@ package import TraceStatistics
 
 /// The violation that a report leads with, its cause, and the events that led to it.
 public struct ViolationStory: Sendable {
-  /// The finding that the story is about.
-  package enum Subject: Sendable {
-    case violation(Violation)
-    /// An event that no step of Raft explains; whatever else is violated usually follows from it.
-    case refutation(Refutation)
-  }
 
   /// Why it happened.
   package enum Cause: Sendable {
@@ -47,14 +41,15 @@ public struct ViolationStory: Sendable {
     package var part: Part
   }
 
-  package let subject: Subject
+  /// The finding that the story is about; after a refutation, whatever else is violated usually follows from it.
+  package let subject: Finding
   package let cause: Cause
   /// In the order of the lines of each log; timestamps interleave the logs, for display only.
   package let steps: [Step]
   /// The first violation of each other property that the same cause explains.
-  public let consequences: [Violation]
+  public let consequences: [Finding]
   /// The first violation of each remaining property.
-  public let others: [Violation]
+  public let others: [Finding]
   /// The later lines at which the consequences show, in order.
   package let damage: [Consequence]
   /// Nil unless one step is to blame.
@@ -72,21 +67,20 @@ public struct ViolationStory: Sendable {
   package struct Consequence: Sendable {
     let step: Step
     package let clash: Clash
-    package let violation: Violation
+    package let violation: Finding
   }
 
   /// The subject, if the story is about an earlier step that has led to it.
-  package var harm: Violation? {
-    guard let violation = subject.violation else { return nil }
-    return sharedBlame != nil || fault?.damage == violation ? violation : nil
+  package var harm: Finding? {
+    sharedBlame != nil || fault?.damage == subject ? subject : nil
   }
 
   /// Whether the subject is only a consequence of the step that the six rules have found.
   package var isTracedBack: Bool { Self.isTracedBack(traced, from: subject) }
 
-  private static func isTracedBack(_ step: FaultyStep?, from subject: Subject) -> Bool {
-    guard let step, let violation = subject.violation else { return false }
-    return step.clash != violation.clash
+  private static func isTracedBack(_ step: FaultyStep?, from subject: Finding) -> Bool {
+    guard let step, !subject.isRefutation else { return false }
+    return step.clash != subject.clash
   }
 
   /// The step that is to blame, which may be a restart that loses state.
@@ -103,38 +97,34 @@ public struct ViolationStory: Sendable {
   /// Nil if the report has no proof of a violation.
   ///
   /// - Parameter other: a finding other than the one that the report leads with.
-  package init?(_ report: CheckReport, _ statistics: StatisticsReport?, about other: Subject? = nil) {
-    guard
-      let subject = other ?? report.leadingRefutation.map(Subject.refutation)
-        ?? report.violations.first.map(Subject.violation)
-    else { return nil }
-    let search = CitedHistory(proof: subject.proof, in: subject.group, report, statistics)
-    var seen = Set(subject.violation.asList.map(\.kind))
-    var isConsequence: (Violation) -> Bool
-    switch subject {
-    case .refutation(let refutation):
-      let wrong = refutation.witness
+  package init?(_ report: CheckReport, _ statistics: StatisticsReport?, about other: Finding? = nil) {
+    guard let subject = other ?? report.leadingRefutation ?? report.violations.first else { return nil }
+    let search = CitedHistory(proof: subject.witnesses, in: subject.group, report, statistics)
+    var seen = Set([subject.property])
+    var isConsequence: (Finding) -> Bool
+    if subject.isRefutation {
+      let wrong = subject.step
       cause = .wrongStep(wrong)
-      traced = report.faultyStep(at: wrong.position, in: refutation.group)
-      fault = Fault(refutation, in: report)
+      traced = report.faultyStep(at: wrong.position, in: subject.group)
+      fault = Fault(subject, in: report)
       sharedBlame = nil
       steps = search.steps(cause, withContext: false)
-      let later = Set(report.consequences(of: refutation).map(\.violation))
+      let later = Set(report.consequences(of: subject).map(\.violation))
       isConsequence = {
         later.contains($0) || $0.firstUnexplained == wrong.position
           || $0.witnesses.contains { $0.position == wrong.position }
       }
-    case .violation(let violation):
-      let found = report.tracedCause(of: violation)
+    } else {
+      let found = report.tracedCause(of: subject)
       sharedBlame = found?.mayBeMisled == true ? found : nil
-      cause = sharedBlame == nil ? search.cause(of: violation, traced: found) : .unknown
+      cause = sharedBlame == nil ? search.cause(of: subject, traced: found) : .unknown
       let blamesStep = if case .wrongStep = cause { true } else { false }
       traced = blamesStep ? found : nil
-      fault = blamesStep ? Fault(behind: violation, traced: found, in: report) : nil
+      fault = blamesStep ? Fault(behind: subject, traced: found, in: report) : nil
       let evidence = traced?.evidence ?? sharedBlame.map { [$0.step] + $0.evidence } ?? []
       steps = search.steps(cause, evidence: evidence, withContext: true)
       let lines = Set(steps.map(\.position))
-      let ofGroup = report.violations.filter { $0.group == violation.group }
+      let ofGroup = report.violations.filter { $0.group == subject.group }
       let later = traced == nil ? [] : search.damage(of: ofGroup).map(\.violation)
       isConsequence = { later.contains($0) || $0.witnesses.contains { lines.contains($0.position) } }
       if case .unknown = cause { isConsequence = { _ in false } }
@@ -142,10 +132,10 @@ public struct ViolationStory: Sendable {
     self.subject = subject
     // Of several violations of one property, the fault's own damage is the one to tell.
     let candidates = (fault?.damage).asList + report.violations.filter(isConsequence)
-    let told = candidates.filter { seen.insert($0.kind).inserted }
+    let told = candidates.filter { seen.insert($0.property).inserted }
     consequences = report.violations.filter(told.contains).uniqued
     damage = search.damage(of: consequences)
-    others = report.violations.filter { seen.insert($0.kind).inserted }
+    others = report.violations.filter { seen.insert($0.property).inserted }
     var builder = StoryBuilder(
       subject, lines: steps, traced: Self.isTracedBack(traced, from: subject) ? traced : nil, report,
       search.order)
@@ -157,12 +147,13 @@ public struct ViolationStory: Sendable {
     self.told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)
   }
 
-  private static func blame(_ cause: Cause, _ traced: FaultyStep?, _ subject: Subject) -> Story.Blame {
+  private static func blame(_ cause: Cause, _ traced: FaultyStep?, _ subject: Finding) -> Story.Blame {
     switch cause {
     case .wrongStep(let step):
       // Of a step that violates a property by itself, only the explanation is a guess.
-      let isProven = subject.violation.map { Damage($0.kind) == nil && $0.firstUnexplained == step.position }
-      return traced?.isCertain == false && isProven != true ? .probablyWrong : .wrong
+      let isProven =
+        !subject.isRefutation && Damage(subject.property) == nil && subject.firstUnexplained == step.position
+      return traced?.isCertain == false && !isProven ? .probablyWrong : .wrong
     case .lostState(_, isCertain: true): return .cause
     case .lostState: return .probableCause
     case .unknown: return .nobody

@@ -46,7 +46,7 @@ extension Minimize {
     // Some requirements have the same name as the property that they protect.
     case .property(let property):
       return { target in
-        target.violations(in: report).contains { $0.kind == property }
+        target.findings(in: report).contains { $0.property == property }
           || target.layer == .conformance && target.name == property.name
           || rule.map(ViolationTarget.step) == target
       }

@@ -65,16 +65,16 @@ private final class Watch {
   }
 
   private static func describe(_ finding: Announcement, _ result: CheckResult, _ folder: String) -> String {
-    func words(_ violation: Violation) -> String {
+    func words(_ violation: Finding) -> String {
       let places = violation.witnesses.map {
         result.symbols.describe($0.position).replacing(folder, with: "")
       }
-      return ([violation.kind.name] + places).joined(separator: " ")
+      return ([violation.name] + places).joined(separator: " ")
     }
     return switch finding {
     case .violation(let violation), .confirmation(let violation): words(violation)
-    case .suspicion(let violation, let excuse): "unless \(excuse): \(violation.kind.name)"
-    case .withdrawal(let violation): "withdrawn: \(violation.kind.name)"
+    case .suspicion(let violation, let excuse): "unless \(excuse): \(violation.name)"
+    case .withdrawal(let violation): "withdrawn: \(violation.name)"
     case .refutation(let refutation): "refuted: \(refutation.position.line)"
     case .warning(let warning): "warning: \(warning.kind.name)"
     case .leader(let index, let group):

@@ -11,7 +11,7 @@ package struct Blame: Sendable {
   /// The step whose lines the replay refutes first; nil where it refutes none.
   package let blamedStep: Int?
   /// The first violation, or else the first deviation.
-  package let refutation: Refutation?
+  package let refutation: Finding?
   /// Whether the replay finds only deviations.
   package let isDeviation: Bool
 

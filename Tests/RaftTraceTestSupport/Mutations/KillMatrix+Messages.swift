@@ -23,7 +23,8 @@ extension KillMatrix {
   /// A fault inside a server shows only in its later messages, so a star marks a mutant that needs a continuation.
   ///
   /// - Returns: the cell and the run that shows the violation; nil if no run does.
-  static func cellOfMessages(_ runs: [[ModelStep]], of model: RaftModel) -> (text: String, run: [ModelStep])? {
+  static func cellOfMessages(_ runs: [[ModelStep]], of model: RaftModel) -> (text: String, run: [ModelStep])?
+  {
     func violation(_ steps: [ModelStep]) -> (text: String, run: [ModelStep])? {
       finding(in: MessageRecording(steps, of: model, followsGuide: true).check()).map { ($0.name, steps) }
     }
@@ -64,7 +65,7 @@ extension KillMatrix {
 
   /// The rule or property with which a report leads, and the line that it blames.
   private static func finding(in report: CheckReport) -> (name: String, line: SourcePosition?)? {
-    if let refutation = report.leadingRefutation, let rule = refutation.nearMisses.first?.rule {
+    if let refutation = report.leadingRefutation, let rule = refutation.rule {
       return (rule.name, refutation.position)
     }
     return report.violations.first.map { ($0.kind.name, $0.firstUnexplained) }

@@ -103,7 +103,7 @@ extension KillMatrix.Refuted {
     }
     isDeviation = soonest?.isDeviation ?? false
     distance = soonest?.distance
-    requirement = soonest?.refutation?.nearMisses.first?.rule
+    requirement = soonest?.refutation?.rule
   }
 
   /// `0` where the first wrong step is refuted, `+2` two steps later, `–` where no kept run is.

@@ -17,7 +17,7 @@ enum HostileText {
   ]
 
   /// Every text as a server's name, a client's and a file's, with all servers voting.
-  static func trace() -> (trace: SampleTrace, violations: [Violation]) {
+  static func trace() -> (trace: SampleTrace, violations: [Finding]) {
     var trace = SampleTrace()
     for name in all where !name.isEmpty {
       trace.add(name, .serverNamed(trace.symbols.name(name)), term: 1)
@@ -32,7 +32,7 @@ enum HostileText {
           statement: .voted(candidate: trace.id(candidate), Term(1))))
       trace.add(voter, .messageSent(trace.voteRequest(voter, candidate, 1)))
     }
-    let violation = Violation(
+    let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
       clash: .twoVotes(voter: ServerID(0), ServerID(1), ServerID(2), Term(1)), witnesses: witnesses)
     return (trace, [violation])

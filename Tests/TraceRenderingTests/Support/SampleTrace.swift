@@ -86,7 +86,7 @@ enum SampleTraces {
   }
 
   /// n2 forgets its vote over a restart, and term 4 gets two leaders.
-  static func splitVote() -> (trace: SampleTrace, violations: [Violation]) {
+  static func splitVote() -> (trace: SampleTrace, violations: [Finding]) {
     var trace = SampleTrace()
     for server in ["n1", "n2", "n3"] {
       trace.add(server, .roleChanged(.follower), term: 3, votedFor: .some(nil), log: (7, 3), commit: 7)
@@ -104,7 +104,7 @@ enum SampleTraces {
     let n1 = trace.id("n1")
     let n2 = trace.id("n2")
     let n3 = trace.id("n3")
-    let violation = Violation(
+    let violation = Finding(
       property: .electionSafety, group: GroupID(0), clash: .twoLeaders(n1, n3, Term(4)),
       witnesses: [
         Witness(position: first, server: n2, statement: .voted(candidate: n1, Term(4))),

@@ -25,7 +25,7 @@ package struct LogTreeGraph {
     if let violation = survey.violation, result.verdict == .violates {
       own = PictureHeading(title: sentences.explanation(of: violation).headline)
       own.capitalize(sentences)
-      if result.diagnosis.story?.fault?.damage?.kind == violation.kind {
+      if result.diagnosis.story?.fault?.damage?.property == violation.property {
         own = PictureHeading(title: report.title, sentence: sentences.sentence(ofDamage: violation))
       } else if own.title.lowercased() != report.title.lowercased() {
         own.sentence = "First finding: \(report.title)."

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceScenes
 
 /// A moment or a period that the user has named, such as a deployment or an injected fault.

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 package import TraceScenes
 package import TraceWording
 

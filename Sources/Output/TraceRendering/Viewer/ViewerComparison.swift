@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Where two traces differ, as steps of the viewer.
 package struct ViewerComparison {

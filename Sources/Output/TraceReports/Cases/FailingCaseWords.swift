@@ -61,11 +61,11 @@ struct FailingCaseWords {
   /// Where the paper states the rule that the step breaks.
   var reference: String {
     let story = failing.story
-    if let miss = (story.traced?.refutation ?? story.subject.refutation)?.nearMisses.first {
+    if let miss = (story.traced?.refutation ?? story.subject).nearMisses.first {
       return miss.rule.reference
     }
     if failing.step.statement.isStart { return Rule.restartKeepsLog.reference }
-    return story.subject.violation.map { PropertyDescription($0.kind).reference }
+    return story.subject.property.map { PropertyDescription($0).reference }
       ?? ConformanceDescription.reference
   }
 

@@ -178,12 +178,9 @@ package struct ClusterRow: Sendable {
   private static func topic(of headline: Headline, _ result: CheckResult) -> String? {
     let diagnosis = result.diagnosis
     if result.report.suspectsViolation { return diagnosis.warnings.first?.kind.name }
-    switch ReportedViolation.leading(in: result.report, diagnosis) {
-    case .property(let violation): return violation.kind.name
-    case .step(let refutation):
-      let rule = headline.behavior.map { $0.wrongStep?.kind } ?? refutation.nearMisses.first?.rule.name
-      return rule ?? ConformanceDescription.name
-    case nil: break
+    if let finding = result.report.leadingFinding(diagnosis) {
+      guard finding.isRefutation, let behavior = headline.behavior else { return finding.name }
+      return behavior.wrongStep?.kind ?? ConformanceDescription.name
     }
     if let cause = headline.cluster?.current.first?.cause ?? diagnosis.leadingIncident?.cause {
       return cause.name

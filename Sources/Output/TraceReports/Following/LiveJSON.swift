@@ -35,17 +35,16 @@ package enum LiveJSON {
   private static func line(of finding: Announcement, _ report: ReportJSON) -> String {
     switch finding {
     case .violation(let violation), .confirmation(let violation):
-      line(of: ReportedViolation.property(violation), report)
+      line(of: violation, report)
     case .suspicion(let violation, _) where report.report.isConditional:
-      line(of: ReportedViolation.property(violation), report)
+      line(of: violation, report)
     case .suspicion(let violation, let excuse):
       line("suspicion") {
         $0.member("unless", excuse.rawValue)
         $0.member("says", excuse.sentence)
         write(violation, report, to: &$0)
       }
-    case .refutation(let refutation):
-      line(of: ReportedViolation.step(refutation), report)
+
     case .warning(let warning):
       line("warning") { $0.object("warning") { DiagnosisJSON(report.context).write(warning, to: &$0) } }
     case .state(let phase):
@@ -82,7 +81,7 @@ package enum LiveJSON {
     }
   }
 
-  private static func line(of violation: ReportedViolation, _ report: ReportJSON) -> String {
+  private static func line(of violation: Finding, _ report: ReportJSON) -> String {
     let isConditional = report.report.isConditional
     return line(isConditional ? "suspicion" : "violation") { writer in
       if isConditional {
@@ -93,8 +92,8 @@ package enum LiveJSON {
     }
   }
 
-  private static func write(_ violation: Violation, _ report: ReportJSON, to writer: inout JSONWriter) {
-    writer.object("violation") { report.write(.property(violation), to: &$0) }
+  private static func write(_ violation: Finding, _ report: ReportJSON, to writer: inout JSONWriter) {
+    writer.object("violation") { report.write(violation, to: &$0) }
   }
 
   private static func line(_ type: String, _ members: (inout JSONWriter) -> Void) -> String {

@@ -68,13 +68,7 @@ package struct LiveText {
       if !report.isConditional { page.paragraph(excuse.sentence, indent: 2) }
     case .confirmation(let violation):
       writeHeading(report.violationWord, violation, remark: "(suspected above)", to: &page)
-    case .refutation(let refutation):
-      page.flow(
-        [
-          report.violationWord, TextSpan("Raft", .heading),
-          TextSpan("– " + report.qualified(sentences.sentence(refutation))), group(refutation.group),
-        ], hanging: 4)
-      write(refutation.proof, blaming: refutation.position, rows, to: &page)
+
     case .warning(let warning):
       WarningList(
         words: StatisticsSentences(context), rows: rows, limits: limits, namesGroups: report.groups > 1
@@ -112,12 +106,12 @@ package struct LiveText {
   }
 
   private func writeHeading(
-    _ word: TextSpan, _ violation: Violation, remark: String = "", to page: inout TextPage
+    _ word: TextSpan, _ violation: Finding, remark: String = "", to page: inout TextPage
   ) {
     page.flow(
       [
-        word, TextSpan(violation.kind.name, .heading),
-        TextSpan("– " + report.qualified(sentences.title(of: violation))), group(violation.group),
+        word, TextSpan(violation.displayName, .heading),
+        TextSpan("– " + report.qualified(sentences.sentence(violation))), group(violation.group),
         TextSpan(remark, .remark, isUnbroken: true),
       ], hanging: 4)
   }

@@ -42,7 +42,7 @@ struct DiagnosisJSON {
       } else {
         write(story, to: &writer)
       }
-      writer.member("consequences", story.consequences.map(\.kind.name))
+      writer.member("consequences", story.consequences.map(\.name))
     }
   }
 
@@ -108,7 +108,7 @@ struct DiagnosisJSON {
     writer.member("isCertain", fault.isCertain)
     writer.object("step") { write(fault.step, to: &$0) }
     writer.objects("chain", fault.chain) { write($1, to: &$0) }
-    writer.member("damage", fault.damage?.kind.name)
+    writer.member("damage", fault.damage?.name)
   }
 
   private func write(_ story: ViolationStory, to writer: inout JSONWriter) {

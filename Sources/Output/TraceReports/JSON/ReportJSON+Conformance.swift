@@ -11,7 +11,7 @@ extension ReportJSON {
       writer.member("replayedEvents", conformance.replayedEvents)
       writer.member("facts", conformance.facts)
       writer.member("refutationCount", conformance.refutationCount)
-      writer.objects("refutations", conformance.refutations) { write($1, to: &$0) }
+      writer.objects("refutations", conformance.refutations) { write(step: $1, to: &$0) }
       writer.member("limits", conformance.limits.map { sentences.sentence($0) })
       if let partial = conformance.partial { writer.object("partial") { write(partial, to: &$0) } }
     }
@@ -22,7 +22,7 @@ extension ReportJSON {
     writer.member("scope", sentences.scope(of: partial, ofLogs: context.isFromLogs))
     writer.member("alwaysLogged", partial.loggedSteps.all.map(\.rawValue))
     writer.member("unexplainedCount", partial.unexplainedCount)
-    writer.objects("unexplained", partial.unexplained) { write($1, to: &$0) }
+    writer.objects("unexplained", partial.unexplained) { write(step: $1, to: &$0) }
   }
 
   /// Writes the members of a deviation, a step that differs from the paper but is not proven unsafe.
@@ -33,10 +33,10 @@ extension ReportJSON {
     writer.member("reason", words.reason)
     writer.member("dialect", deviation.dialect)
     writer.member("count", deviation.count)
-    writer.objects("lines", deviation.lines) { write($1, to: &$0) }
+    writer.objects("lines", deviation.lines) { write(step: $1, to: &$0) }
   }
 
-  private func write(_ refutation: Refutation, to writer: inout JSONWriter) {
+  private func write(step refutation: Finding, to writer: inout JSONWriter) {
     writer.member("group", context.symbols[refutation.group])
     writer.member("server", names[refutation.server])
     writer.place(of: refutation.position, context.symbols)

@@ -142,38 +142,22 @@ package struct ReportJSON {
   }
 
   private func writeViolations(to writer: inout JSONWriter) {
-    let all: [ReportedViolation] =
-      report.violations.map { .property($0) } + report.ownRefutations.map { .step($0) }
-    writer.objects("violations", all) { write($1, to: &$0) }
+    writer.objects("violations", report.violations + report.ownRefutations) { write($1, to: &$0) }
   }
 
   /// Writes the members of a violation; a line that no step of Raft explains has the same form as a property.
-  func write(_ violation: ReportedViolation, to writer: inout JSONWriter) {
-    let (layer, rule, because, reference): (CheckLayer, String, String, String)
-    let firstUnexplained: SourcePosition?
-    switch violation {
-    case .property(let violation):
-      let description = PropertyDescription(violation.kind)
-      layer = .facts
-      rule = description.sentence
-      reference = description.reference
-      because = sentences.title(of: violation)
-      firstUnexplained = violation.firstUnexplained
-    case .step(let refutation):
-      layer = .conformance
-      rule = ConformanceDescription.sentence
-      reference = refutation.nearMisses.first?.rule.reference ?? ConformanceDescription.reference
-      because = sentences.sentence(refutation)
-      firstUnexplained = refutation.position
-    }
-    writer.member("property", violation.rule)
+  func write(_ violation: Finding, to writer: inout JSONWriter) {
+    let property = violation.property.map(PropertyDescription.init)
+    let layer: CheckLayer = violation.isRefutation ? .conformance : .facts
+    let reference = property?.reference ?? violation.rule?.reference ?? ConformanceDescription.reference
+    writer.member("property", violation.checkName)
     writer.member("layer", layer.rawValue)
-    writer.member("sentence", rule)
-    writer.member("because", because)
+    writer.member("sentence", property?.sentence ?? ConformanceDescription.sentence)
+    writer.member("because", sentences.sentence(violation))
     writer.member("group", context.symbols[violation.group])
     writer.member("reference", reference)
     write(violation.witnesses, as: "witnesses", to: &writer)
-    if let firstUnexplained {
+    if let firstUnexplained = violation.firstUnexplained {
       writer.object("firstUnexplained") { $0.place(of: firstUnexplained, context.symbols) }
     }
   }

@@ -63,12 +63,12 @@ package struct ReportSARIF {
 
   /// The wrong step comes first, and replaces the result that has its rule and its line.
   private var violations: [SARIFResult] {
-    let all = ReportedViolation.all(in: report).map { result(of: $0) }
+    let all = report.distinctFindings.map { result(of: $0) }
     guard let account = BehaviorAccount(report, context: context), let step = account.wrongStep,
       let state = account.words[step.state], let violation = account.violation
     else { return leading(faultResult, among: all) }
     let wrong = SARIFResult(
-      rule: violation.rule, level: .error,
+      rule: violation.checkName, level: .error,
       message: "\(account.headline). \(account.opening) \(account.words.cause(step))",
       locations: [location(state.position)],
       proof: account.steps.compactMap { account.words[$0] }.map {
@@ -86,13 +86,13 @@ package struct ReportSARIF {
   private var faultResult: SARIFResult? {
     let diagnosis = context.diagnosis(of: report)
     guard report.verdict == .violates, let story = diagnosis.story, let fault = story.fault,
-      let damage = fault.damage, let violation = ReportedViolation.leading(in: report, diagnosis)
+      let damage = fault.damage, let violation = report.leadingFinding(diagnosis)
     else { return nil }
     let words = sentences.explanation(of: fault)
     let parts = [words.headline + ".", words.cause, sentences.sentence(ofDamage: damage)]
     let steps = story.told.steps.flatMap(\.facts)
     return SARIFResult(
-      rule: violation.rule, level: .error, message: parts.compactMap(\.self).joined(separator: " "),
+      rule: violation.checkName, level: .error, message: parts.compactMap(\.self).joined(separator: " "),
       locations: [location(fault.step.position)],
       proof: steps.map { (location($0.position), StatisticsSentences(context).sentence($0)) })
   }
@@ -140,10 +140,10 @@ package struct ReportSARIF {
         ?? proof.suffix(1).map(\.location), proof: proof)
   }
 
-  private func result(of violation: ReportedViolation) -> SARIFResult {
+  private func result(of violation: Finding) -> SARIFResult {
     SARIFResult(
-      rule: violation.rule, level: .error, message: violation.sentence(by: sentences),
-      locations: violation.position.map { [location($0)] } ?? [],
+      rule: violation.checkName, level: .error, message: sentences.sentence(violation),
+      locations: [location(violation.position)],
       proof: violation.witnesses.map { (location($0.position), sentences.sentence($0)) })
   }
 

@@ -18,7 +18,7 @@ struct ExcerptSteps {
     let symbols = summary.context.symbols
     let words = StepWords(Sentences(symbols: symbols))
     let decisive = Array(zip(story.told?.steps ?? [], story.steps)).filter { $0.0.part != .origin }
-    let damage = summary.minimization.damage?.violations(in: summary.report).first
+    let damage = summary.minimization.damage?.findings(in: summary.report).first { !$0.isRefutation }
     let isDamageTold = decisive.contains { $0.0.harm != nil && $0.0.harm == damage?.clash }
     var lines = Array(zip(excerpt.lines.map(\.event), excerpt.states(summary.report, symbols)))
     hasSeveralFiles = Set(lines.map(\.0.position.file)).count > 1
@@ -37,7 +37,7 @@ struct ExcerptSteps {
     guard let damage, !isDamageTold,
       let last = steps.lastIndex(where: { step in damage.witnesses.contains { $0.position == step.line } })
     else { return }
-    steps[last].sentence += " \(damage.kind.name) is now violated."
+    steps[last].sentence += " \(damage.name) is now violated."
   }
 
   /// Each file's lines keep their order.

@@ -112,7 +112,7 @@ package struct MinimizationSummary {
       report.violations.removeAll { $0.clash.name != kind }
     case .step(let requirement):
       report.violations = []
-      report.conformance?.refutations.removeAll { $0.nearMisses.first?.rule != requirement }
+      report.conformance?.refutations.removeAll { $0.rule != requirement }
     }
     return report
   }

@@ -58,9 +58,9 @@ package struct ReportJUnit {
     if let conformance = report.unconditional.conformance { cases.append(replay(conformance)) }
     cases += [warnings, incidents]
     let headline = Headline(report, context: context)
-    let violation = ReportedViolation.leading(in: report, context.diagnosis(of: report))
+    let violation = report.leadingFinding(context.diagnosis(of: report))
     let steps = headline.behavior?.lines ?? []
-    if report.verdict == .violates, let i = cases.firstIndex(where: { $0.name == violation?.rule }) {
+    if report.verdict == .violates, let i = cases.firstIndex(where: { $0.name == violation?.checkName }) {
       cases[i].outcome = (
         "failure", headline.behavior?.summary ?? headline.sentence,
         steps + (steps.isEmpty ? [] : [""]) + (cases[i].outcome?.lines ?? [])
@@ -163,9 +163,7 @@ package struct ReportJUnit {
     case .notObservable:
       testCase.outcome = ("skipped", "not observable: \(result.whyUndecided)", [])
     case .violated:
-      let violations = report.violations.filter { $0.kind == result.kind }.map {
-        ReportedViolation.property($0)
-      }
+      let violations = report.violations.filter { $0.property == result.kind }
       let description = PropertyDescription(result.kind)
       testCase.outcome = failure(violations, of: "\(description.sentence) (\(description.reference))")
     }
@@ -185,20 +183,20 @@ package struct ReportJUnit {
       )
     case .violates:
       let rule = "\(ConformanceDescription.sentence) (\(ConformanceDescription.reference))"
-      testCase.outcome = failure(conformance.refutations.map { ReportedViolation.step($0) }, of: rule)
+      testCase.outcome = failure(conformance.refutations, of: rule)
     }
     return testCase
   }
 
   /// The first violation is the message; the text has the lines of all.
   private func failure(
-    _ violations: [ReportedViolation], of rule: String
+    _ violations: [Finding], of rule: String
   ) -> (element: String, message: String, lines: [String]) {
     var lines = [rule]
     for violation in violations {
-      lines += ["", violation.sentence(by: sentences)]
+      lines += ["", sentences.sentence(violation)]
       lines += violation.witnesses.map { "\(sentences.location($0.position)): \(sentences.sentence($0))" }
     }
-    return ("failure", violations.first?.headline(by: sentences) ?? rule, lines)
+    return ("failure", violations.first.map(sentences.fault) ?? rule, lines)
   }
 }

@@ -65,7 +65,7 @@ extension ReportText {
 
   /// Suggests the tree of entries if some are lost or in conflict.
   var treeOfEntries: [ShellCommand] {
-    let isApt = !context.inputs.isEmpty && report.violations.contains(where: \.kind.isAboutBranches)
+    let isApt = !context.inputs.isEmpty && report.violations.contains(where: \.isAboutBranches)
     return isApt ? onInput(["render", "--view", "logs"]) : []
   }
 

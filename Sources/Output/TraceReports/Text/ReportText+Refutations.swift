@@ -17,7 +17,7 @@ extension ReportText {
   }
 
   /// Writes what the replay adds to a violation whose first wrong line it also rejects.
-  func write(_ refutation: Refutation, within violation: Violation, to page: inout TextPage) {
+  func write(_ refutation: Finding, within violation: Finding, to page: inout TextPage) {
     let isShown = violation.witnesses.contains { $0.position == refutation.position }
     page.flow(
       [
@@ -33,7 +33,7 @@ extension ReportText {
     page.blank()
   }
 
-  private func write(_ refutation: Refutation, to page: inout TextPage) {
+  private func write(_ refutation: Finding, to page: inout TextPage) {
     page.flow(
       [
         report.violationWord, TextSpan("Raft", .heading),
@@ -52,16 +52,16 @@ extension ReportText {
   }
 
   /// Says which server is `i` in the formulas.
-  func subject(_ refutation: Refutation) -> TextSpan {
+  func subject(_ refutation: Finding) -> TextSpan {
     TextSpan("(i is \(sentences.name(refutation.server)))", isUnbroken: true)
   }
 
-  func shown(_ refutation: Refutation) -> TextSpan {
+  func shown(_ refutation: Finding) -> TextSpan {
     let group = report.groups > 1 ? "group \(sentences.name(refutation.group)): " : ""
     return TextSpan(group + sentences.wrongStep(of: refutation))
   }
 
-  private func writeNearMisses(_ refutation: Refutation, to page: inout TextPage) {
+  private func writeNearMisses(_ refutation: Finding, to page: inout TextPage) {
     let nearMisses = refutation.nearMisses
     let column = 4 + (nearMisses.map { $0.rule.step.rawValue.count }.max() ?? 0)
     for nearMiss in nearMisses {
@@ -76,7 +76,7 @@ extension ReportText {
   }
 
   private func writeCauses(
-    _ refutation: Refutation, besides shown: [Witness] = [], to page: inout TextPage
+    _ refutation: Finding, besides shown: [Witness] = [], to page: inout TextPage
   ) {
     let causes = refutation.causes.filter { !shown.contains($0) }
     guard !causes.isEmpty else { return }
@@ -88,12 +88,12 @@ extension ReportText {
     }
   }
 
-  private func writeConsequences(_ refutation: Refutation, to page: inout TextPage) {
+  private func writeConsequences(_ refutation: Finding, to page: inout TextPage) {
     let all = report.consequences(of: refutation)
     page.paragraph("Later consequences", .heading)
     let column = sentenceColumn(all.map(\.position))
     for (position, violation) in all {
-      let sentence = "\(violation.kind.name): \(sentences.title(of: violation))"
+      let sentence = "\(violation.name): \(sentences.title(of: violation))"
       writeLine(position, [TextSpan(sentence)], column, to: &page)
     }
   }

@@ -9,7 +9,7 @@ extension ReportText {
     var proofs: Set<Set<SourcePosition>> = []
     var explained: Set<SourcePosition> = []
     for property in report.properties where property.status == .violated {
-      let violations = report.violations.filter { $0.kind == property.kind }
+      let violations = report.violations.filter { $0.property == property.kind }
       writeHeading(of: property.kind, to: &page)
       for violation in violations {
         write(violation, linesAreKnown: !proofs.insert(violation.lines).inserted, to: &page)
@@ -26,7 +26,7 @@ extension ReportText {
 
   /// Writes what the replay adds to violations whose first wrong line it also rejects, once per line.
   private func writeRefutations(
-    of violations: [Violation], _ explained: inout Set<SourcePosition>, to page: inout TextPage
+    of violations: [Finding], _ explained: inout Set<SourcePosition>, to page: inout TextPage
   ) {
     for violation in violations {
       guard let refutation = report.refutation(of: violation) else { continue }
@@ -43,7 +43,7 @@ extension ReportText {
       ], hanging: 4)
   }
 
-  private func write(_ violation: Violation, linesAreKnown: Bool, to page: inout TextPage) {
+  private func write(_ violation: Finding, linesAreKnown: Bool, to page: inout TextPage) {
     let group = report.groups > 1 ? "group \(sentences.name(violation.group)): " : ""
     page.paragraph(group + report.qualified(sentences.title(of: violation)), indent: 2, hanging: 4)
     page.blank()
@@ -64,13 +64,13 @@ extension ReportText {
   }
 
   /// Says where to look if the server that shows a violation may only have followed its leader.
-  func writeEarlierCause(of violation: Violation, to page: inout TextPage) {
+  func writeEarlierCause(of violation: Finding, to page: inout TextPage) {
     guard let server = violation.obeyingServer else { return }
     page.paragraph(sentences.earlierCause(ofLossAt: server), .remark, indent: 2, hanging: 4)
   }
 
   /// Writes the first wrong line if it is not among the witnesses.
-  private func writeUnwitnessed(_ violation: Violation, _ column: Int, to page: inout TextPage) {
+  private func writeUnwitnessed(_ violation: Finding, _ column: Int, to page: inout TextPage) {
     guard let position = violation.firstUnexplained else { return }
     guard !violation.witnesses.contains(where: { $0.position == position }) else { return }
     writeLine(position, [.firstWrongLine], column, to: &page)
@@ -85,7 +85,7 @@ extension ReportText {
     }
   }
 
-  private func sentenceColumn(_ violation: Violation) -> Int {
+  private func sentenceColumn(_ violation: Finding) -> Int {
     sentenceColumn(violation.witnesses.map(\.position) + [violation.firstUnexplained].compactMap { $0 })
   }
 
@@ -96,7 +96,7 @@ extension ReportText {
   }
 }
 
-extension Violation {
+extension Finding {
   /// The server that truncated committed entries, as a follower does with entries that conflict with its leader's (Raft §5.3).
   fileprivate var obeyingServer: ServerID? {
     guard case .committedEntryLost(let server, _, _) = clash, case .truncated? = witnesses.last?.statement

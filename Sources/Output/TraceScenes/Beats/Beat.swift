@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// One row of a `Scene`, with every server's state after it; neighbouring lines that are one action share a beat.

@@ -11,7 +11,7 @@ struct BehaviorBeats {
   /// The violation that a wrong step leads to in a later state.
   private struct Damage {
     let place: Int
-    let violation: Violation
+    let violation: Finding
   }
 
   private(set) var beats = Scene()
@@ -133,7 +133,7 @@ struct BehaviorBeats {
 
   /// Reads `beats.argument`, so the wrong step must be explained first.
   private mutating func explain(_ damage: Damage) {
-    let property = damage.violation.kind.name
+    let property = damage.violation.name
     let captions = BeatCaptions(argument: beats.argument, sentences: sentences)
     let harm = captions.harm(damage.violation.clash)
     for i in beats.all.indices where beats.all[i].place == damage.place {

@@ -30,9 +30,10 @@ struct CitedFinding: Sendable {
       !story.steps.flatMap(\.facts).contains(where: { result.symbols.areClients($0.server) })
     else { return nil }
     let violation = result.diagnosis.story
-    if let refutation = violation?.subject.refutation ?? report.story?.blamed {
+    let subject = violation?.subject
+    if let refutation = subject?.isRefutation == true ? subject : report.story?.blamed {
       self.init(story, StoryArgument(refutation, words.sentences), words)
-    } else if let property = violation?.subject.violation {
+    } else if let property = subject {
       self.init(story, StoryArgument(property, words.sentences), words)
       clash = property.clash
       if let traced = violation?.traced, violation?.isTracedBack == true {

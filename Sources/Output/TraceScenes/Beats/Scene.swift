@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// What all pictures of a run show: its turning points, and every server's state at each.
 ///

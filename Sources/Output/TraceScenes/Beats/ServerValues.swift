@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 package import TraceWording
 
 /// What is known of one server at a beat; what is unknown is nil, and is not drawn.

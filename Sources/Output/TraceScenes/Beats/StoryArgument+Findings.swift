@@ -4,13 +4,17 @@ import TraceWording
 
 /// The argument of each kind of finding. One without a comparison states the report's cause instead.
 extension StoryArgument {
-  init(_ refutation: Refutation, _ sentences: Sentences) {
+  init(_ finding: Finding, _ sentences: Sentences) {
+    self = finding.isRefutation ? Self(step: finding, sentences) : Self(violation: finding, sentences)
+  }
+
+  private init(step refutation: Finding, _ sentences: Sentences) {
     let words = sentences.explanation(of: refutation)
     let comparisons = Comparisons(server: refutation.server, sentences: sentences)
     let miss = refutation.nearMisses.first
     self =
       miss.flatMap { comparisons.of(refutation, $0) }
-      ?? comparisons.fallback(refutation.proof, values: [miss?.expected, miss?.found].compactMap { $0 })
+      ?? comparisons.fallback(refutation.witnesses, values: [miss?.expected, miss?.found].compactMap { $0 })
     conclusion = conclusion ?? words.cause
     rule = rule ?? words.rule
     reason = words.cause?.firstSentence ?? words.headline
@@ -21,10 +25,10 @@ extension StoryArgument {
     if [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule) { distrustsMessage = true }
   }
 
-  init(_ violation: Violation, _ sentences: Sentences) {
+  private init(violation: Finding, _ sentences: Sentences) {
     let words = sentences.explanation(of: violation)
     guard let last = violation.witnesses.last else {
-      self.init(conclusion: words.cause, rule: words.rule, property: violation.kind.name)
+      self.init(conclusion: words.cause, rule: words.rule, property: violation.name)
       return
     }
     self =
@@ -32,7 +36,7 @@ extension StoryArgument {
       ?? Comparisons(server: last.server, sentences: sentences).fallback(violation.witnesses)
     conclusion = conclusion ?? words.cause
     rule = words.rule
-    property = violation.kind.name
+    property = violation.name
     reason = words.cause?.firstSentence ?? words.headline
     code = (violation.firstUnexplained ?? last.position).caller.map {
       VisibleText.escaped(sentences.symbols[$0])
@@ -63,13 +67,13 @@ extension StoryArgument {
 }
 
 extension Comparisons {
-  fileprivate func of(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
+  fileprivate func of(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
     ofTerms(refutation, miss) ?? ofVotes(refutation, miss) ?? ofLogs(refutation, miss) ?? ofCommits(
       refutation, miss)
-      ?? ofAppliedEntries(refutation.proof, inLogs: true)
+      ?? ofAppliedEntries(refutation.witnesses, inLogs: true)
   }
 
-  private func ofTerms(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
+  private func ofTerms(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
     guard case .term(let wanted)? = miss.expected, case .term(let term)? = miss.found, term < wanted else {
       return nil
     }
@@ -94,7 +98,7 @@ extension Comparisons {
     }
   }
 
-  private func ofVotes(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
+  private func ofVotes(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
     let term = refutation.shown.term
     switch (miss.rule, miss.expected, miss.found, refutation.shown) {
     case (.voteIsKept, .server(let given?)?, _, .sent(let message)) where message.body.comesFromLeader:
@@ -123,7 +127,7 @@ extension Comparisons {
     }
   }
 
-  private func ofLogs(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
+  private func ofLogs(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
     switch (miss.rule, miss.expected, miss.found) {
     case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?):
       compare(
@@ -179,7 +183,7 @@ extension Comparisons {
     return argument
   }
 
-  private func ofCommits(_ refutation: Refutation, _ miss: NearMiss) -> StoryArgument? {
+  private func ofCommits(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
     if case .installedSnapshot = refutation.shown { return nil }
     let committed = refutation.shown.commitIndex
     switch (miss.rule, miss.expected, miss.found) {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// A model checker's behavior, which diagrams and the viewer draw in place of the events derived from it.
@@ -38,7 +38,7 @@ package struct DrawnBehavior: Sendable {
       group ?? account.group, account: isReported ? account : nil,
       result.symbols)
     guard isReported else { return }
-    violatedRule = result.verdict == .violates ? account.violation?.name ?? "Raft" : nil
+    violatedRule = result.verdict == .violates ? account.violation?.displayName ?? "Raft" : nil
     headline = account.title ?? account.headline
     wrongState = account.wrongStep?.state
     isTitledByFailure = account.title != nil
@@ -86,7 +86,7 @@ package struct DrawnBehavior: Sendable {
   /// What each step violates, by the number of its state.
   var violations: [Int: [String]] {
     var names: [Int: [String]] = [:]
-    if let outcome = story?.outcome { names[outcome.state] = [outcome.violation.kind.name] }
+    if let outcome = story?.outcome { names[outcome.state] = [outcome.violation.name] }
     if let failedProperty { names[steps[steps.count - 1].state.number] = [failedProperty] }
     return names
   }

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// One state of a model checker's behavior, with the words for the step that led to it.

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// Places the servers' conditions among the rows of a view that lists events, so that it agrees with the timeline.

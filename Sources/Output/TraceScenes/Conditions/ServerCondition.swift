@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// What every view shows of a server at one moment, and whether that is a fact, a guess or unknown.

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 package import TraceWording
 
 /// A server's timeline in the positions of an axis; without timestamps, only the roles that its lines show have one.

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// A server's log at one of its lines, which is a path from the top of the tree of entries.
 package struct LogPath {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// Collects, in one pass, the tree of a group's entries and where each server's log ends in it.
@@ -14,7 +14,7 @@ package struct LogSurvey {
   package private(set) var extents: [Term: ClosedRange<LogIndex>] = [:]
 
   /// The violation that the tree can show, and its index.
-  package let violation: Violation?
+  package let violation: Finding?
   package private(set) var disputed: LogIndex?
   /// Each entry that a log had at that index, with such a log.
   private var rivals: [(entry: LogEntry, path: LogPath)] = []
@@ -35,9 +35,9 @@ package struct LogSurvey {
     tree = TreeSurvey(symbols: symbols)
     tracker = StateTracker(result)
     let violations = result.report.violations.filter { [own = self.group] in
-      $0.group == own && $0.kind.isAboutBranches
+      $0.group == own && $0.isAboutBranches
     }
-    violation = violations.first { $0.kind == .stateMachineSafety } ?? violations.first
+    violation = violations.first { $0.property == .stateMachineSafety } ?? violations.first
     disputed = violation?.clash.index
     if case .entriesDiffer(let shared, _)? = violation?.clash { disputed = shared }
     for witness in violations.flatMap(\.witnesses) { add(witness) }

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 package import TraceWording
 
 /// Collects, in one pass, the attempts with which a stuck test fails to make progress.

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The part of a trace that a reader wants to see.
 ///

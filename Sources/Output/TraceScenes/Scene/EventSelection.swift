@@ -1,5 +1,5 @@
-import RaftTraceChecker
-package import TraceFormat
+package import RaftTraceChecker
+import TraceFormat
 package import TraceWording
 
 /// The events that a diagram shows, and the counts of those that it omits.
@@ -111,7 +111,7 @@ extension EventSelection {
   ///   - order: the indices of the events in display order.
   ///   - drawn: maps an event's index to the index at which it is drawn.
   package func endings(in order: [Int], drawn: (Int) -> Int = { $0 }) -> [(
-    violation: ReportedViolation, place: Int?
+    violation: Finding, place: Int?
   )] {
     context.violations.map { violation in
       let positions = Set(violation.witnesses.map(\.position))

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 package import TraceWording
 
 /// An event that is drawn, and what the trace had shown of its server before and after it.

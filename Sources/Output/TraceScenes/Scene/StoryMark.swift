@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// A line that the report cites, as a diagram marks it.
 package struct StoryMark: Sendable {

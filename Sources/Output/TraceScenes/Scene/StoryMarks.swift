@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// The report's story (see `ViolationStory`) for a diagram: its opening sentences and cited lines.
@@ -40,7 +40,7 @@ package struct StoryMarks: Sendable {
   /// The log indices that a violation is about: those of its lines, and the one that it says was lost.
   package private(set) var violatedIndices: [LogIndex] = []
   /// The vote request that misstates its sender's log, if that is the violation.
-  private var misstatement: Refutation?
+  private var misstatement: Finding?
   /// The group of the violation, or else of the first warning.
   package private(set) var group: GroupID?
   /// In the order of the report, one per line.
@@ -68,7 +68,7 @@ package struct StoryMarks: Sendable {
       inconclusiveReason.map { "Inconclusive: \($0)" } ?? String(report.clause.asSentence.dropLast())
     property = report.name
     headline = report.name == nil && report.finding == nil ? outcome : report.title
-    if isSuspected { property = ReportedViolation.leading(in: result.report, result.diagnosis)?.name }
+    if isSuspected { property = result.report.leadingFinding(result.diagnosis)?.displayName }
     findings =
       (report.story?.rule).asList
       + (report.story?.alsoViolated ?? []).map { "\(result.report.alsoViolatedLabel) \($0)." }
@@ -82,15 +82,9 @@ package struct StoryMarks: Sendable {
     if let story = result.diagnosis.story {
       group = story.group
       markSteps(of: story, words, lines)
-      if case .violation(let violation) = story.subject {
-        violatedIndices = violation.clash.index.asList
-        alternatives = words.sentences.alternatives(to: violation)
-      }
-      if case .refutation(let refutation) = story.subject,
-        refutation.nearMisses.first?.rule == .requestShowsOwnLog
-      {
-        misstatement = refutation
-      }
+      violatedIndices = story.subject.clash.index.asList
+      alternatives = words.sentences.alternatives(to: story.subject)
+      if story.subject.rule == .requestShowsOwnLog { misstatement = story.subject }
       violatedIndices = (violatedIndices + logIndices).uniqued.filter { $0 > .zero }
       markConsequences(of: story, words, lines)
     }
@@ -212,7 +206,7 @@ package struct StoryMarks: Sendable {
       var mark = StoryMark(
         position: step.position, server: step.server, part: part, word: part.rawValue,
         sentences: [words.sentence(step)], location: lines.location(step.position, isNamed: true))
-      if case .refutation(let refutation) = story.subject, step.position == refutation.trigger?.position {
+      if step.position == story.subject.trigger?.position {
         mark.word = "trigger"
       }
       switch step.content {
@@ -261,7 +255,7 @@ package struct StoryMarks: Sendable {
     of story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces
   ) {
     // In this case the report lists the further violations by name only.
-    if case .violation = story.subject, !story.consequences.isEmpty { return }
+    if !story.subject.isRefutation, !story.consequences.isEmpty { return }
     for violation in (story.consequences + story.others).prefix(Self.listMaximum) {
       let isOneFile = Set(violation.witnesses.map(\.position.file)).count == 1
       let last = isOneFile ? violation.witnesses.max { $0.position < $1.position } : violation.witnesses.last
@@ -269,7 +263,7 @@ package struct StoryMarks: Sendable {
       add(
         StoryMark(
           position: last.position, server: last.server, part: .consequence,
-          word: "\(isSuspected ? "may violate" : "violates") \(violation.kind.name)",
+          word: "\(isSuspected ? "may violate" : "violates") \(violation.name)",
           sentences: [words.sentences.sentence(last.statement, of: last.server)],
           location: lines.location(last.position, isNamed: true), statements: [last.statement]))
     }

@@ -4,7 +4,7 @@
 // messages behind them. Code that runs for each event or state belongs here; TraceDiagrams does the drawing.
 
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// Chooses, in one pass and bounded memory, the events that explain the result of a check.
@@ -66,7 +66,7 @@ package struct StorySelector {
     }
     self.marks = marks
     self.group = group
-    context = WitnessContext(ReportedViolation.all(in: result.report))
+    context = WitnessContext(result.report.distinctFindings)
     isComplete = result.report.conformance?.completeEvents == result.report.events
     // The states that were exported from a cluster or a test also keep their numbers and values.
     let mayHaveExportedStates = reported == nil && picture == .stateGraph && result.files.count == 1

@@ -1,4 +1,4 @@
-import RaftTraceChecker
+package import RaftTraceChecker
 import TraceFormat
 package import TraceWording
 
@@ -26,10 +26,10 @@ package struct ViolationSummary: Hashable, Sendable {
   /// A longer proof is too much for a diagram; the report lists it in full.
   static let proofMaximum = 8
 
-  package init(_ violation: ReportedViolation, in selection: EventSelection, saying sentences: Sentences) {
+  package init(_ violation: Finding, in selection: EventSelection, saying sentences: Sentences) {
     let drawn = Set(selection.events.map(\.event.position))
-    property = violation.name
-    clash = violation.sentence(by: sentences)
+    property = violation.displayName
+    clash = sentences.sentence(violation)
     proofs = violation.witnesses.prefix(Self.proofMaximum).map { witness in
       Proof(
         number: selection.context.number(of: witness.position) ?? 0,

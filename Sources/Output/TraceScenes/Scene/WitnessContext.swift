@@ -10,17 +10,17 @@ package struct WitnessContext: Sendable {
   /// More violations than this make a diagram unreadable.
   static let violationMaximum = 3
 
-  let violations: [ReportedViolation]
+  let violations: [Finding]
   /// How many violations are not drawn.
   package let furtherViolations: Int
   private var numbers: [SourcePosition: Int] = [:]
 
   /// - Parameter violations: all that were found; within the first one's group, the first of each name is drawn.
-  init(_ violations: [ReportedViolation]) {
-    var drawn: [ReportedViolation] = []
+  init(_ violations: [Finding]) {
+    var drawn: [Finding] = []
     for violation in violations where violation.group == violations.first?.group {
       if drawn.count == Self.violationMaximum { break }
-      if !drawn.contains(where: { $0.name == violation.name }) { drawn.append(violation) }
+      if !drawn.contains(where: { $0.property == violation.property }) { drawn.append(violation) }
     }
     self.violations = drawn
     furtherViolations = violations.count - drawn.count

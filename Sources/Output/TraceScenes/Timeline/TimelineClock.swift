@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Positions the lines of a group on a timeline: by time, or without timestamps by line number or term.
 ///

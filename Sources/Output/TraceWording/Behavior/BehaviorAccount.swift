@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// What every form of the report says about a model checker's behavior.
 ///
@@ -13,7 +13,7 @@ package struct BehaviorAccount {
   @Indirect private var report: CheckReport
   @Indirect private var context: ReportContext
   /// The finding whose name follows VIOLATES.
-  package let violation: ReportedViolation?
+  package let violation: Finding?
   /// The steps that every output shows.
   package let told: Story
 
@@ -24,11 +24,11 @@ package struct BehaviorAccount {
       return nil
     }
     let diagnosis = context.diagnosis(of: report)
-    let leading = ReportedViolation.leading(in: report, diagnosis)
+    let leading = report.leadingFinding(diagnosis)
     if (leading?.group).mayEqual(group) {
       violation = leading
     } else {
-      violation = ReportedViolation.all(in: report).first { $0.group == group }
+      violation = report.distinctFindings.first { $0.group == group }
     }
     guard let behavior = context.symbols.run.behaviors[group] else { return nil }
     self.group = group
@@ -57,10 +57,10 @@ package struct BehaviorAccount {
   /// The clause after the verdict; without a violation of Raft, the model checker's own result is part of it.
   package var headline: String {
     if let wrongStep, !namesOtherGuarantee(wrongStep) { return words.headline(wrongStep) }
-    if wrongStep != nil, case .property(let leading)? = violation, let damage = words.damage(leading) {
+    if wrongStep != nil, let leading = violation, !leading.isRefutation, let damage = words.damage(leading) {
       return damage
     }
-    if let violation { return violation.headline(by: words.sentences) }
+    if let violation { return words.sentences.fault(violation) }
     if let reason = InconclusiveReason(report, context: context) {
       return words.failureClause.map { "\($0); \(reason.clause)" } ?? reason.clause
     }
@@ -82,8 +82,10 @@ package struct BehaviorAccount {
 
   /// Whether the step's sentence would describe another property of Figure 3 than the one that follows VIOLATES.
   private func namesOtherGuarantee(_ step: BehaviorStory.WrongStep) -> Bool {
-    guard let own = step.ground.violation, case .property(let leading)? = violation else { return false }
-    return own.kind != leading.kind && PropertyKind.guarantees.contains(own.kind)
+    guard let own = step.ground.violation, let leading = violation, !leading.isRefutation else {
+      return false
+    }
+    return own.property != leading.property && own.violatesGuarantee
   }
 
   /// The title of a picture, which begins with the model checker's result unless Raft is violated.
@@ -109,7 +111,7 @@ package struct BehaviorAccount {
     let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(wrongStep?.rule)
     let showsMembers =
       behavior.usedVariables["configuration"] != nil || !behavior.configurationEntries.isEmpty
-    let hasDamage = report.violations.contains { $0.group == group && Damage($0.kind) != nil }
+    let hasDamage = report.violations.contains { $0.group == group && Damage($0.property) != nil }
     guard lacksQuorum, !showsMembers, !hasDamage else { return nil }
     return "This is wrong only if the members never change; the states do not show them."
   }
@@ -141,7 +143,7 @@ package struct BehaviorAccount {
   }
 
   private var wrongPlace: String? {
-    guard let wrongStep else { return violation?.position.map { "The violation is in \(place(of: $0))." } }
+    guard let wrongStep else { return violation.map { "The violation is in \(place(of: $0.position))." } }
     if wrongStep.onlyShowsFault { return "The violation of Raft shows in state \(wrongStep.state)." }
     if words[wrongStep.state]?.followsGap == true {
       return "The wrong step shows in state \(wrongStep.state), after a gap."
@@ -201,24 +203,24 @@ package struct BehaviorAccount {
     let result = result(of: wrongStep)
     if let result {
       let clash = isBrief ? "" : ": " + words.sentences.explanation(of: result.violation).headline
-      findings.append(("Result:", "State \(result.state) violates \(result.violation.kind.name)\(clash)."))
+      findings.append(("Result:", "State \(result.state) violates \(result.violation.name)\(clash)."))
     }
-    let named = [violation?.name, wrongStep.kind, result?.violation.kind.name]
-    let violated = report.violations.filter { $0.group == group }.map(\.kind.name).uniqued
+    let named = [violation?.displayName, wrongStep.kind, result?.violation.name]
+    let violated = report.violations.filter { $0.group == group }.map(\.name).uniqued
     let others = violated.filter { !named.contains($0) }
     if !others.isEmpty {
-      let namesProperty = result != nil || violation?.name != "Raft"
+      let namesProperty = result != nil || violation?.isRefutation != true
       findings.append((namesProperty ? "Also violated:" : "Violated:", others.joined(separator: ", ")))
     }
     return words.reason + findings
   }
 
   /// The damage, unless the sentence about the wrong step already states it.
-  private func result(of step: BehaviorStory.WrongStep) -> (state: Int, violation: Violation)? {
+  private func result(of step: BehaviorStory.WrongStep) -> (state: Int, violation: Finding)? {
     guard let outcome = story.outcome else { return nil }
     if outcome.state > step.state { return outcome }
     // One step may both break a rule and violate a property of Figure 3.
-    guard step.rule != nil, PropertyKind.guarantees.contains(outcome.violation.kind) else { return nil }
+    guard step.rule != nil, outcome.violation.violatesGuarantee else { return nil }
     return outcome
   }
 

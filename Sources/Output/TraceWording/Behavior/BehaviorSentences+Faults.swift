@@ -68,7 +68,7 @@ extension BehaviorSentences {
     case .violated(let violation):
       return (
         (step.isSymptom ? damage(violation) : nil) ?? sentences.title(of: violation),
-        "In \(place(of: step)), \(violation.kind.name) is violated. The fault is in this step, or in one that enabled it."
+        "In \(place(of: step)), \(violation.name) is violated. The fault is in this step, or in one that enabled it."
       )
     }
   }
@@ -95,7 +95,7 @@ extension BehaviorSentences {
   }
 
   /// Damage whose cause is unknown; no server is the subject, because those that show it may have broken no rule.
-  func damage(_ violation: Violation) -> String? {
+  func damage(_ violation: Finding) -> String? {
     switch violation.clash {
     case .twoLeaders(let first, let second, let term):
       "term \(term) has two leaders, \(sentences.name(first)) and \(sentences.name(second))"

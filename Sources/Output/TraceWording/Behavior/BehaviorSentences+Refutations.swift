@@ -3,7 +3,7 @@ import TraceFormat
 
 /// The replay's findings in terms of states, because a model may have neither disks nor messages.
 extension BehaviorSentences {
-  func words(for refutation: Refutation, in number: Int) -> (headline: String, cause: String) {
+  func words(for refutation: Finding, in number: Int) -> (headline: String, cause: String) {
     let place = definedAction(of: number) ?? "the step to state \(number)"
     let headline = sentences.fault(refutation)
     guard let step = BrokenRule(refutation, sentences), let state = self[number] else {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 extension TLCError {
   /// The cause, and then the remedy.

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 extension ChapterWords {
   /// The chapters as the steps of a report.

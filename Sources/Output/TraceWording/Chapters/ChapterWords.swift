@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The sentences of a run's chapters, which the report and all diagrams share.
 package struct ChapterWords {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// A cluster's report, organized by time: its state when the logs end, the affected servers, and what happened earlier.
 package struct ClusterAccount {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The sentences about one incident: what happened, why, which line shows it, and what to do.
 ///

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The promise `--every-step`, and whether it is worth suggesting.
 package struct EveryStep {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The words with which every output says that a result rests on a guess.
 package enum GuessWords {

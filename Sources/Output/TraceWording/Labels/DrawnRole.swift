@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// What a diagram shows as a server's role.
 package enum DrawnRole: Hashable, Sendable {

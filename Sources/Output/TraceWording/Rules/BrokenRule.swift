@@ -5,11 +5,11 @@ import TraceFormat
 ///
 /// The replay raises most rules in several places. The kinds of the two values and the line's statement distinguish them.
 struct BrokenRule {
-  let refutation: Refutation
+  let refutation: Finding
   let miss: NearMiss
   let sentences: Sentences
 
-  init?(_ refutation: Refutation, _ sentences: Sentences) {
+  init?(_ refutation: Finding, _ sentences: Sentences) {
     guard let miss = refutation.nearMisses.first else { return nil }
     self.refutation = refutation
     self.miss = miss
@@ -180,7 +180,7 @@ struct BrokenRule {
   }
 }
 
-extension Refutation {
+extension Finding {
   /// The term in which the server took the step, if the line shows it.
   var shownTerm: Term? {
     switch shown {

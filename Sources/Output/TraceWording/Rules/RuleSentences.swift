@@ -1,4 +1,4 @@
-package import RaftTraceChecker
+import RaftTraceChecker
 import TraceFormat
 
 /// What a report says about a broken rule of the replay, or about a violated property.
@@ -17,7 +17,7 @@ package struct RuleSentences {
 }
 
 extension Sentences {
-  package func explanation(of refutation: Refutation) -> RuleSentences {
+  func explanation(ofStep refutation: Finding) -> RuleSentences {
     guard let step = BrokenRule(refutation, self) else {
       return RuleSentences(
         headline: "\(name(refutation.server)) took a step that no rule of Raft explains", cause: nil,
@@ -29,8 +29,8 @@ extension Sentences {
     return RuleSentences(headline: step.headline, cause: String(joining: cause), rule: rule(step.miss))
   }
 
-  package func explanation(of violation: Violation) -> RuleSentences {
-    let property = PropertyDescription(violation.kind)
+  func explanation(of violation: Finding, violating kind: PropertyKind) -> RuleSentences {
+    let property = PropertyDescription(kind)
     let rule = RuleSentences.rule(property.sentence, property.reference)
     let whole = title(of: violation)
     guard let headline = shortHeadline(of: violation) else {
@@ -53,7 +53,7 @@ extension Sentences {
   }
 
   /// A headline that leaves the values to the cause; nil if the violation's own sentence is short.
-  private func shortHeadline(of violation: Violation) -> String? {
+  private func shortHeadline(of violation: Finding) -> String? {
     if let request = violation.malformedRequest { return "\(name(request.source)) sent a malformed request" }
     return switch violation.clash {
     case .twoLeaders, .voteForgotten, .termFell, .commitFell, .entriesDiffer, .campaignWithoutNewTerm: nil
@@ -91,16 +91,16 @@ extension Sentences {
     case .durableTermLost(let server, _, _): headline(.restartKeepsTerm, by: server)
     case .durableEntriesLost(let server, _, _): "\(name(server)) restarted without a committed entry"
     case .acknowledgedWriteLost: "an acknowledged write was lost"
-    case .acknowledgedWriteOverwritten, .readOfUnwrittenValue: nil
+    case .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .brokenRules: nil
     case .notLinearizable: "clients received inconsistent results"
     }
   }
 }
 
-extension Violation {
+extension Finding {
   /// The request whose entries are malformed, if the violation is about a request and not about a log.
   var malformedRequest: Message? {
-    guard kind == .logWellFormed else { return nil }
+    guard property == .logWellFormed else { return nil }
     return witnesses.last?.statement.shownMessage
   }
 }

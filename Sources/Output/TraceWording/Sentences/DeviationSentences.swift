@@ -57,7 +57,7 @@ package struct DeviationSentences {
   }
 
   /// What the server did on a line, with the values, without a full stop.
-  package func sentence(_ line: Refutation) -> String {
+  package func sentence(_ line: Finding) -> String {
     let group = namesGroups ? "group \(sentences.name(line.group)): " : ""
     let step = BrokenRule(line, sentences)?.cause.map { String($0.dropLast()) } ?? sentences.fault(line)
     let absence = line.missingStep.map { "; \(sentences.absence(of: $0))" } ?? ""

@@ -4,15 +4,8 @@ import TraceFormat
 extension Doubt {
   /// What the lines seem to show, as a clause.
   func claim(by sentences: Sentences) -> String {
-    switch subject {
-    case .violation(let violation): sentences.explanation(of: violation).headline
-    case .step(let step):
-      if let faulty = suspicion?.faulty, faulty.clash == nil {
-        sentences.words(for: faulty).fault
-      } else {
-        sentences.fault(step)
-      }
-    }
+    if let faulty = suspicion?.faulty, faulty.clash == nil { return sentences.words(for: faulty).fault }
+    return sentences.explanation(of: finding).headline
   }
 
   /// The first and the last lines of its proof.

@@ -182,7 +182,7 @@ package struct InconclusiveReason {
     case .omittedLines(let violation):
       let lines = violation.witnesses.map { symbols.located($0.position) }.uniqued.sorted()
       self.init(
-        "omittedLines", "\(violation.kind.name) is violated, unless lines are missing",
+        "omittedLines", "\(violation.name) is violated, unless lines are missing",
         at: lines.last.map { Place(file: symbols[$0.file], line: Int($0.line)) },
         detail:
           "\(Self.contradiction(of: lines, symbols)) If lines are missing, pass --dialect isComplete=false."

@@ -1,9 +1,9 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 extension Sentences {
   /// The violation's sentence, which calls two leaders elected only if its lines show both elections.
-  package func title(of violation: Violation) -> String {
+  package func title(of violation: Finding) -> String {
     if let request = violation.malformedRequest {
       let sender = name(request.source)
       switch violation.clash {
@@ -117,6 +117,7 @@ extension Sentences {
     case .notLinearizable(let key, let operations):
       "no order of \(Numerals.count(operations, "operation"))"
         + (key.map { " on \(phrase($0))" } ?? "") + " explains the results that the clients received"
+    case .brokenRules(let misses): Numerals.list(misses.map { "a server \(deed(breaking: $0.rule))" }, "and")
     }
   }
 

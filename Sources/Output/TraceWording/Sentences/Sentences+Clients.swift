@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 extension Sentences {
   /// A client's name with the word "client", which is not repeated if the name begins with it.
@@ -36,7 +36,7 @@ extension Sentences {
   }
 
   /// What the read that breaks linearizability returned, and what it could have returned; nil if that is not known.
-  package func alternatives(to violation: Violation) -> String? {
+  package func alternatives(to violation: Finding) -> String? {
     guard let choice = violation.readChoice else { return nil }
     let values = choice.possible.map { value($0) }
     let scope = choice.isComplete ? "only " : "for example "

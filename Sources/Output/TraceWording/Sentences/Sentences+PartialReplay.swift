@@ -23,7 +23,7 @@ extension Sentences {
   }
 
   /// Why a refutation holds although its source does not log every step; empty for a complete trace.
-  package func absence(in refutation: Refutation) -> String {
+  package func absence(in refutation: Finding) -> String {
     refutation.missingStep.map { "The logs were declared complete, and \(absence(of: $0))." } ?? ""
   }
 

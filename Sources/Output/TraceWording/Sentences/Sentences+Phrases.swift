@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Parts of sentences; what a trace does not show is omitted.
 extension Sentences {

@@ -15,19 +15,10 @@ extension Sentences {
     RuleSentences.rule(nearMiss.rule.sentence, nearMiss.rule.reference)
   }
 
-  /// Why a refuted line is wrong, in words, on one line and without a final full stop.
-  package func sentence(_ refutation: Refutation) -> String {
-    let words = explanation(of: refutation)
-    return words.cause.map { "\(words.headline). \($0.dropLast())" } ?? words.headline
-  }
-
-  /// What the server of a refuted line did wrong, in words and without a full stop.
-  package func fault(_ refutation: Refutation) -> String { explanation(of: refutation).headline }
-
   /// What a refuted line shows that Raft does not allow.
   ///
   /// If the failed rule concerns matchIndex or nextIndex, this states that index instead of the event.
-  package func wrongStep(of refutation: Refutation) -> String {
+  package func wrongStep(of refutation: Finding) -> String {
     guard let nearest = refutation.nearMisses.first, let variable = nearest.rule.progressVariable,
       let follower = nearest.follower, case .index(let index)? = nearest.found
     else { return sentence(refutation.shown, of: refutation.server) }

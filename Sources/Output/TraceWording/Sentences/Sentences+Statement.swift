@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 extension Sentences {
   /// Says what a line states, in the present tense and with the server first.

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Sentences for suspected but unproven violations, which JSON reports list under their own keys.
 extension Sentences {

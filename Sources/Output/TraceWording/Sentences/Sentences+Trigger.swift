@@ -4,8 +4,8 @@ import TraceFormat
 /// Says what led a server to a wrong step.
 extension Sentences {
   /// What the message on which the server probably acted has to do with the rule; nil if it explains nothing.
-  package func trigger(of refutation: Refutation) -> String? {
-    guard let trigger = refutation.trigger, let rule = refutation.nearMisses.first?.rule else {
+  package func trigger(of refutation: Finding) -> String? {
+    guard let trigger = refutation.trigger, let rule = refutation.rule else {
       return nil
     }
     let place = "line \(symbols.located(trigger.position).line)" + caller(of: trigger.position)
@@ -65,7 +65,7 @@ extension Sentences {
   }
 }
 
-extension Refutation {
+extension Finding {
   /// The index that the line shows its server to have committed.
   fileprivate var shownCommit: LogIndex? {
     if case .sent(let message) = shown { message.body.commit } else { shown.commitIndex }

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Puts the findings of a check into words; all of a report's sentences about the trace are built here.
 ///

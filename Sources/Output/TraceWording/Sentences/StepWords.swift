@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Words one line of a run as a sentence; a line that only shows a state is worded as the change that it is.
 package struct StepWords {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// How a sentence of the diagnosis follows from the lines of the input.
 package struct Derivation {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The names, numbers and quotations from which sentences are built; text from a log is made safe to print.
 extension StatisticsSentences {

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The words of the statistics: titles, headings, and the names and numbers for the sentences of facts.
 package struct StatisticsSentences {

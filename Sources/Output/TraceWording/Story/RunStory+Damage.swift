@@ -7,7 +7,7 @@ extension RunStory {
   /// It suggests `--allow` only if the trace shows enough of the logs and commits to rule out damage.
   static func damage(in report: CheckReport, _ story: ViolationStory) -> String? {
     let shown = report.damage
-    if shown.count == 1, let violation = story.subject.violation, Damage(violation.kind) != nil { return nil }
+    if shown.count == 1, Damage(story.subject.property) != nil { return nil }
     guard shown.isEmpty else { return shown.map(\.sentence).joined(separator: " ") }
     guard !report.isRestricted, !report.properties.isEmpty else { return nil }
     guard !report.isExcerpt else { return "None is shown in this excerpt. Check its original." }
@@ -15,8 +15,8 @@ extension RunStory {
       return "Unknown, because the trace shows too little of the logs and commits."
     }
     guard report.possibleHabit(in: story.group) == nil else { return "None is shown." }
-    let rules = story.subject.refutation?.nearMisses.map(\.rule.displayName) ?? []
-    let name = story.subject.violation?.kind.name ?? String(joining: rules, with: ",")
+    let rules = story.subject.nearMisses.map(\.rule.displayName)
+    let name = story.subject.property?.name ?? String(joining: rules, with: ",")
     return "None is shown." + (name.map { " If intended, use --allow \($0)." } ?? "")
   }
 }

@@ -121,7 +121,7 @@ extension RunStory {
   }
 
   /// The unproven wrong step that would explain what the tester says.
-  private static func suspect(in report: CheckReport, for failed: [ClusterWarning]) -> Refutation? {
+  private static func suspect(in report: CheckReport, for failed: [ClusterWarning]) -> Finding? {
     let rules = failed.compactMap(\.testerMessage).flatMap(TesterMessages.suspectedRules(for:))
     return report.conformance?.suspects.first { suspect in
       (report.groups <= 1 || failed.contains { $0.group == suspect.group })
@@ -129,7 +129,7 @@ extension RunStory {
     }
   }
 
-  mutating func describe(_ suspect: Refutation, _ sentences: Sentences) {
+  mutating func describe(_ suspect: Finding, _ sentences: Sentences) {
     let explanation = sentences.explanation(of: suspect)
     blamed = suspect
     steps = (told?.steps ?? []).map { step in
@@ -142,7 +142,7 @@ extension RunStory {
     }
     cause = explanation.cause.map { .init(text: $0, isCertain: false) }
     rule = explanation.rule
-    if suspect.nearMisses.first?.rule == .acceptNeedsPrevious {
+    if suspect.rule == .acceptNeedsPrevious {
       advice = "A heartbeat needs the consistency check of prevLogIndex and prevLogTerm too."
     }
   }

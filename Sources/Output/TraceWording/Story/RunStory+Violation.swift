@@ -13,15 +13,15 @@ extension RunStory {
     rule = explanation.rule
     told = story.told
     steps = story.told.steps.map { Step($0, in: story, words) }
-    func place(_ violation: Violation) -> Int {
+    func place(_ violation: Finding) -> Int {
       story.damage.firstIndex { $0.clash == violation.clash } ?? -1
     }
     alsoViolated = (story.consequences.sorted { place($0) < place($1) } + story.others).map {
-      $0.kind.name + ($0.group == story.group ? "" : group($0.group))
+      $0.name + ($0.group == story.group ? "" : group($0.group))
     }
     // While the cause is open, a suspended guarantee may be it. Availability is left to the details.
     let isLoss = if case .lostState = story.cause { true } else { false }
-    let isOpen = !isLoss && story.refutation == nil
+    let isOpen = !isLoss && !story.subject.isRefutation
     let grave = warnings.filter { $0.kind == .panic || isOpen && $0.kind.category == .guaranteesSuspended }
     alsoSeen =
       (grave.map { $0.sentence(words) } + DeviationSentences.all(in: report, sentences).map(\.brief)).uniqued
@@ -37,14 +37,14 @@ extension RunStory {
     case .unknown where report.isConditional: remarks = ["The lines do not show a cause."]
     case .unknown:
       let canRecordMore =
-        story.subject.violation?.isSymptom == true && !report.isFromIncidentalLines(story.group)
+        story.subject.property?.isSymptom == true && !report.isFromIncidentalLines(story.group)
       remarks = ["The trace proves the violation but does not show its cause."]
       if canRecordMore { remarks.append(report.wishForCause(in: story.group)) }
     case .wrongStep where story.traced != nil:
       cause = words.cause(of: story)
       if !sentences.symbols.hasServerLogs { advice = story.traced?.hint }
     case .wrongStep:
-      let parts = [words.fault(in: story), story.refutation.flatMap { sentences.trigger(of: $0) }]
+      let parts = [words.fault(in: story), sentences.trigger(of: story.subject)]
       if let text = String(joining: parts), !steps.contains(where: { $0.sentence == text }) {
         cause = .init(text: text, isCertain: true)
       }
@@ -53,7 +53,7 @@ extension RunStory {
       advice = "If the server only asks for pre-votes here, record its role as preCandidate."
     }
     if let habit { remarks.append(habit.sentence) }
-    guard case .violation(let violation) = story.subject else { return }
+    let violation = story.subject
     if case .unknown = story.cause, habit == nil,
       case .committedEntryLost(let server, _, _) = violation.clash,
       violation.witnesses.last?.statement.changesLog == true
@@ -64,7 +64,7 @@ extension RunStory {
           : sentences.earlierCause(ofLossAt: server))
     }
     if story.harm == nil,
-      let count = report.properties.first(where: { $0.kind == violation.kind })?.violationCount,
+      let count = report.properties.first(where: { $0.kind == violation.property })?.violationCount,
       count > 1
     {
       rule =
@@ -98,12 +98,12 @@ extension StatisticsSentences {
   fileprivate func event(_ step: ViolationStory.Step, in story: ViolationStory) -> String {
     let who = name(step.server)
     if case .statement(.becameLeader(let term)) = step.content,
-      case .twoLeaders(let a, let b, term)? = story.clash,
+      case .twoLeaders(let a, let b, term) = story.subject.clash,
       step.part != .context, step.position == story.steps.last?.position
     {
       return "\(event(step)), in which \(name(a == step.server ? b : a)) was leader too"
     }
-    if case .leaderLacksCommitted(step.server, let term, let log, let index, _, _)? = story.clash,
+    if case .leaderLacksCommitted(step.server, let term, let log, let index, _, _) = story.subject.clash,
       step.statement == .becameLeader(term), !story.showsLogEnd
     {
       let end = sentences.phrase(log).map { "; its log \($0)" } ?? ""
@@ -116,7 +116,7 @@ extension StatisticsSentences {
     if case .followerLeads? = story.traced?.fault, let term = story.traced?.term {
       return "\(who) sends as leader of term \(term)"
     }
-    switch (step.content, story.refutation) {
+    switch (step.content, story.subject.isRefutation) {
     case (.restart(let state), _) where state.votedFor == .known(nil) && story.isAboutKeptVote:
       return "\(who) restarts\(sentences.phrase(state.term, after: "in")) without a vote"
     case (.statement(.sent(let message)), _) where story.breaks(.leaderHasVotes):
@@ -126,14 +126,14 @@ extension StatisticsSentences {
       return "\(who) lowers its commit index to \(index)"
     case (.statement(.commitIs(let index)), _): return "\(who)'s commit index is now \(index)"
     case (.statement(.committed(let index, _)), _):
-      if case .commitFell? = story.clash { return "\(who) lowers its commit index to \(index)" }
-      if case .commitBeyondLog? = story.clash { return "\(who) tries to commit up to entry \(index)" }
+      if case .commitFell = story.subject.clash { return "\(who) lowers its commit index to \(index)" }
+      if case .commitBeyondLog = story.subject.clash { return "\(who) tries to commit up to entry \(index)" }
     case (.statement(.votedForNobody(let term)), _): return "\(who) now has no vote in term \(term)"
     case (.statement(.configurationIs(let voters)), _):
       let isInUse = story.breaks(.configurationIsLatest) || story.traced != nil
       return "\(who) \(isInUse ? "now uses" : "proposes") the configuration {\(sentences.phrase(voters))}"
-    case (.statement(.roleIs), let refutation?), (.statement(.leads), let refutation?):
-      return sentences.wrongStep(of: refutation)
+    case (.statement(.roleIs), true), (.statement(.leads), true):
+      return sentences.wrongStep(of: story.subject)
     default: break
     }
     return event(step)
@@ -180,12 +180,7 @@ extension StatisticsSentences {
 }
 
 extension ViolationStory {
-  fileprivate var refutation: Refutation? { subject.refutation }
-  fileprivate var clash: Clash? { subject.violation?.clash }
-
-  fileprivate func breaks(_ rule: Rule) -> Bool {
-    refutation?.nearMisses.first?.rule == rule
-  }
+  fileprivate func breaks(_ rule: Rule) -> Bool { subject.nearMisses.first?.rule == rule }
 
   /// Whether a line of the proof states where a log ends, which a reader must otherwise gather from its appends.
   fileprivate var showsLogEnd: Bool {
@@ -198,7 +193,7 @@ extension ViolationStory {
   }
 
   fileprivate var isAboutKeptVote: Bool {
-    if case .voteForgotten? = clash {
+    if case .voteForgotten = subject.clash {
       true
     } else {
       breaks(.restartKeepsVote)

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// A violation, or the outcome of a test, as one story: what went wrong, the lines in order, the cause and the rule.
 package struct RunStory {
@@ -47,7 +47,7 @@ package struct RunStory {
   /// One sentence for each warning or deviation that the story is not about.
   package internal(set) var alsoSeen: [String] = []
   /// The deviation or the unproven wrong step that the steps show, if nothing is violated.
-  package internal(set) var blamed: Refutation?
+  package internal(set) var blamed: Finding?
   /// Whether the blamed step is wrong only under assumptions that the trace does not declare.
   package internal(set) var isSuspicion = false
   /// The story of the violation, or of `blamed`.

@@ -4,15 +4,12 @@ import TraceFormat
 /// The one wording of a fault, for reports, JSON, SARIF, pictures and `minimize`.
 extension Sentences {
   package func explanation(of fault: Fault) -> RuleSentences {
-    switch fault.proof {
-    case .replayed(let refutation): explanation(of: refutation)
-    case .property(let violation): explanation(of: violation)
-    case .recorded(let faulty): explanation(of: faulty, isCertain: fault.isCertain)
-    }
+    guard let faulty = fault.recorded else { return explanation(of: fault.finding) }
+    return explanation(of: faulty, isCertain: fault.isCertain)
   }
 
   /// What a fault has led to.
-  package func sentence(ofDamage violation: Violation) -> String {
+  package func sentence(ofDamage violation: Finding) -> String {
     beginning(explanation(of: violation).headline) + "."
   }
 

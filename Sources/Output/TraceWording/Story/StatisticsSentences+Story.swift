@@ -32,19 +32,15 @@ extension StatisticsSentences {
   /// The headline, cause and rule of a story's fault, or else of its finding.
   package func explanation(of story: ViolationStory) -> RuleSentences {
     if let fault = story.fault { return sentences.explanation(of: fault) }
-    switch story.subject {
-    case .refutation(let refutation): return sentences.explanation(of: refutation)
-    case .violation(let violation):
-      var words = sentences.explanation(of: violation)
-      let opening =
-        story.sharedBlame == nil ? loss(before: violation, in: story) : sentences.headlineOfSharedBlame
-      words.headline = opening ?? words.headline
-      return words
-    }
+    var words = sentences.explanation(of: story.subject)
+    let opening =
+      story.sharedBlame == nil ? loss(before: story.subject, in: story) : sentences.headlineOfSharedBlame
+    words.headline = opening ?? words.headline
+    return words
   }
 
   /// The headline of damage that follows a proven loss of persistent state.
-  private func loss(before violation: Violation, in story: ViolationStory) -> String? {
+  private func loss(before violation: Finding, in story: ViolationStory) -> String? {
     guard case .lostState(let facts, isCertain: true) = story.cause else { return nil }
     let servers = facts.compactMap { $0.subject }.uniqued
     guard !servers.isEmpty, facts.all(ReportedProblem.self).isEmpty else { return nil }
@@ -60,11 +56,10 @@ extension StatisticsSentences {
 
   /// What is wrong with the wrong step; nil if the headline says all.
   func fault(in story: ViolationStory) -> String? {
-    guard case .violation(let violation) = story.subject,
-      let step = story.steps.last(where: { $0.part == .cause }), case .restart = step.content
+    guard let step = story.steps.last(where: { $0.part == .cause }), case .restart = step.content
     else { return explanation(of: story).cause }
     let who = name(step.server)
-    return switch violation.clash {
+    return switch story.subject.clash {
     case .voteForgotten(_, _, nil, _):
       "\(who) restarted without its vote, so votedFor was not saved or not loaded."
     case .voteForgotten, .twoVotes:

@@ -60,8 +60,8 @@ package struct Counterexample {
   /// The first damage after the wrong step; logs that only differ count if nothing worse follows.
   var firstDamage: ViolationTarget? {
     let violations = report.violations.filter { $0.group == group }
-    return soonest(of: violations.filter { Damage($0) != nil }.map(ViolationTarget.init(_:)))
-      ?? soonest(of: violations.filter(\.isSymptom).map(ViolationTarget.init(_:)))
+    return soonest(of: violations.filter { Damage($0) != nil }.compactMap(ViolationTarget.init))
+      ?? soonest(of: violations.filter(\.isSymptom).compactMap(ViolationTarget.init))
   }
 
   private func soonest(of targets: [ViolationTarget]) -> ViolationTarget? {

@@ -16,7 +16,7 @@ struct ActualEffects {
     ]
     let properties: [PropertyKind?] = [.commitQuorum, .commitCurrentTerm, .commitLeLast]
     isAboutCommit =
-      rules.contains(record.miss?.rule) || properties.contains(story.subject.violation?.kind)
+      rules.contains(record.miss?.rule) || properties.contains(story.subject.property)
   }
 
   /// The lowest term that the server has after the step.

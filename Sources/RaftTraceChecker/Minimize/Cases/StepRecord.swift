@@ -29,7 +29,7 @@ struct StepRecord {
     self.inputs = inputs
     self.states = own.prefix(inputs.events.count).map { states[$0] }
     self.situation = situation
-    miss = (story.subject.refutation ?? story.traced?.refutation)?.nearMisses.first
+    miss = story.subject.nearMisses.first ?? story.traced?.refutation.nearMisses.first
     self.exchanges = exchanges.filter { $0.kind.message != nil && $0.group == story.group }
     self.symbols = symbols
     showsReceipts =

@@ -36,11 +36,11 @@ struct HistoryMinimization {
   /// - Returns: nil if the trace does not show the target.
   func run(_ report: CheckReport, progress: @escaping (MinimizationProgress) -> Bool) -> Minimization? {
     guard case .property(let name, _) = target,
-      let violation = report.violations.first(where: { $0.kind == name })
+      let violation = report.violations.first(where: { $0.property == name })
     else { return nil }
     var candidateCount = 0
     let proof =
-      violation.kind == .linearizability
+      violation.property == .linearizability
       ? linearizabilityProof(of: violation) { size in
         defer { candidateCount += 1 }
         return progress(MinimizationProgress(pass: "operations", size: size, oracleCalls: candidateCount))
@@ -70,7 +70,7 @@ struct HistoryMinimization {
   }
 
   private func linearizabilityProof(
-    of violation: Violation, allows: @escaping (_ size: Int) -> Bool
+    of violation: Finding, allows: @escaping (_ size: Int) -> Bool
   ) -> (calls: [Line], isMinimal: Bool)? {
     guard case .notLinearizable(let key, _) = violation.clash else { return nil }
     var found: (calls: [Line], isMinimal: Bool)?

@@ -33,10 +33,10 @@ struct KeptFailure {
     let keepsChain = fault?.damage.map { keepsDamage || ViolationTarget($0) == target } ?? false
     chainedFault = keepsChain ? fault : nil
     let gravest = keepsDamage ? own.story.firstDamage(in: report) : nil
-    damage = gravest.flatMap(ViolationTarget.init(about:))
-    let told = [own.story.subject.violation, gravest?.violation]
+    damage = gravest.flatMap(ViolationTarget.init)
+    let told = [own.story.subject, gravest]
     let endOfChain = chainedFault?.damage.flatMap {
-      told.contains($0) ? nil : ViolationStory.Subject.violation($0)
+      told.contains($0) ? nil : $0
     }
     damageStories = (gravest.asList + endOfChain.asList).compactMap { ViolationStory(report, nil, about: $0) }
       .map { KeptStory($0, of: nil, trace) }
@@ -60,8 +60,8 @@ struct KeptFailure {
   /// The messages that caused the wrong steps, and the creation of the entries in dispute.
   func origins(_ supports: StepSupports) -> [StepSupports.Line] {
     allStories.flatMap { kept -> [StepSupports.Line] in
-      guard let violation = kept.story.subject.violation, violation.isSymptom,
-        let index = violation.clash.index
+      let violation = kept.story.subject
+      guard violation.isSymptom, let index = violation.clash.index
       else { return kept.inputs }
       return kept.inputs
         + violation.witnesses.compactMap {
@@ -79,7 +79,7 @@ struct KeptFailure {
     let retold = stories.compactMap { $0.retold(by: excerpt, report, symbols) }
     guard retold.count == stories.count else { return false }
     guard let endOfChain = chainedFault?.damage else { return true }
-    return retold.last?.fault?.damage?.kind == endOfChain.kind
+    return retold.last?.fault?.damage?.property == endOfChain.property
   }
 
   private var allStories: [KeptStory] { stories + damageStories }

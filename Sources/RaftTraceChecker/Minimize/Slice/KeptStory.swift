@@ -36,7 +36,7 @@ struct KeptStory {
       markedLines: Set(story.told.steps.filter { $0.part == .wrongStep }.map(\.position)),
       blame: story.told.blame, rule: story.fault?.rule,
       values: (story.fault?.values ?? story.sharedBlame?.fault)?.withoutFirstLoss,
-      miss: story.subject.refutation?.nearMisses.first, property: story.subject.violation?.kind,
+      miss: story.subject.nearMisses.first, property: story.subject.property,
       inputs: inputs.map(\.position))
   }
 
@@ -50,7 +50,7 @@ struct KeptStory {
   /// Those of them for which no summary can stand: the wrong step, the decisions that clash, and the proof of a broken rule.
   var decisiveLines: [StepSupports.Line] {
     guard case .wrongStep = story.cause else { return lines }
-    let isAboutHarm = story.subject.violation?.isSymptom == true
+    let isAboutHarm = story.subject.property?.isSymptom == true
     let steps = story.told.steps.filter { story.explanation.contains($0.position) }
     let facts = steps.flatMap { step in
       step.facts.filter { step.part != .origin || (isAboutHarm ? $0.isDecision : $0.isPremise) }

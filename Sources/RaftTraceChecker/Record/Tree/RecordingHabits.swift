@@ -45,7 +45,7 @@ struct RecordingHabits: Sendable {
   }
 
   /// Whether the lines that are shown to be missing account for a violation, and do not merely put it in doubt.
-  func explains(_ violation: Violation) -> Bool {
+  func explains(_ violation: Finding) -> Bool {
     let omitsAllFollowers = !followersAppend && !shownOmissions.isEmpty
     return showsMessages || omitsAllFollowers || violation.witnesses.contains(where: shownOmissions.covers)
   }

@@ -3,7 +3,7 @@ struct DeviationTally {
   private struct Entry {
     let rule: Rule
     let parameter: String?
-    var lines: [Refutation] = []
+    var lines: [Finding] = []
     var counts: [ServerID: Int] = [:]
     var lastPosition: SourcePosition?
     var hasHarmfulLine = false
@@ -14,7 +14,7 @@ struct DeviationTally {
   /// Counts a line once, however many of its events deviate.
   ///
   /// The first line that may be harmful is always kept, so that a report does not call all lines safe.
-  mutating func add(_ miss: NearMiss, at event: TraceEvent, line: () -> Refutation) {
+  mutating func add(_ miss: NearMiss, at event: TraceEvent, line: () -> Finding) {
     let known = entries.firstIndex { $0.rule == miss.rule && $0.parameter == miss.dialectParameter }
     let i = known ?? entries.count
     if known == nil { entries.append(Entry(rule: miss.rule, parameter: miss.dialectParameter)) }

@@ -17,7 +17,7 @@ final class MissingSteps: EventReader {
   /// It forgets what that step may have changed, so that one gap is reported once.
   func reject(_ shown: Statement, _ miss: NearMiss, lacking step: MissingStep, because causes: [Witness?]) {
     if isComplete { return recorder.refute(shown, [miss], because: causes) }
-    var refutation = Refutation(of: event, shown, [miss], causes: causes.compactMap(\.self))
+    var refutation = Finding(of: event, shown, [miss], causes: causes.compactMap(\.self))
     refutation.missingStep = step
     implied.allowForUnloggedTerm()
     implied.allowForUnloggedVote()

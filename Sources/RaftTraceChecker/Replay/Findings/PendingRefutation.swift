@@ -53,7 +53,7 @@ struct PendingRefutation {
     var followsGap = false
   }
 
-  var refutation: Refutation
+  var refutation: Finding
   /// The same fault in the terms of the property that repeats the rule.
   var contradiction: PropertyFinding?
   /// Whether it rests on the state at its own line; such a finding explains the line better than one from bounds.
@@ -97,7 +97,7 @@ extension PendingRefutation: SampledFinding {
     let traits = "\(condition != nil && shortfall == nil) \(contradiction != nil) \(input)"
     return FindingSort(
       rules: refutation.nearMisses.map(\.rule.name) + [traits], group: refutation.group,
-      servers: [refutation.server] + refutation.distinctServers)
+      servers: [refutation.server] + refutation.clash.distinctServers)
   }
 
   var unlistedCount: Int {
@@ -150,6 +150,6 @@ package struct DoubtedStep: Sendable {
     case unrecordedRestart = "each start of a server, and declare isComplete"
   }
 
-  package let step: Refutation
+  package let step: Finding
   package let reason: Reason
 }

@@ -54,7 +54,7 @@ final class Recorder: EventReader {
     for case let cause? in causes where !lines.contains(where: { $0.position == cause.position }) {
       lines.append(cause)
     }
-    return PendingRefutation(refutation: Refutation(of: event, shown, [miss], causes: lines))
+    return PendingRefutation(refutation: Finding(of: event, shown, [miss], causes: lines))
   }
 
   /// Rejects the line by the state at that line; a harmless failure is a deviation.
@@ -64,7 +64,7 @@ final class Recorder: EventReader {
 
   func refute(_ shown: Statement, _ misses: [NearMiss], because causes: [Witness?]) {
     for miss in misses {
-      let refutation = Refutation(of: event, shown, [miss], causes: causes.compactMap(\.self).uniqued)
+      let refutation = Finding(of: event, shown, [miss], causes: causes.compactMap(\.self).uniqued)
       record(PendingRefutation(refutation: refutation, isDirect: true))
     }
   }
@@ -94,7 +94,7 @@ final class Recorder: EventReader {
   func record(_ found: PendingRefutation) {
     var finding = found
     finding.input = input
-    let countsQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(finding.refutation.firstRule)
+    let countsQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(finding.refutation.rule)
     finding.countsDeclaredVoters =
       configurations.declared != nil && (countsQuorum || finding.shortfall != nil)
     if !isComplete { finding.refutation.nearMisses[0].dialectParameter = nil }
@@ -144,7 +144,7 @@ final class Recorder: EventReader {
 
   /// Keeps a finding that rests on those values; it is a proof only if the trace is declared complete.
   func recordAsWritten(_ found: PendingRefutation) {
-    if isComplete { tested(found.refutation.firstRule) }
+    if isComplete { tested(found.refutation.nearMisses[0].rule) }
     record(found.provided(isComplete ? nil : .inDoubt(.unrecordedChange)))
   }
 

@@ -7,10 +7,10 @@ struct ReplayFindings {
   /// Those that need no rejected step, because they hold whatever lines are missing.
   var contradictions = FindingSample<PropertyFinding>()
   /// The lines that are impossible unless a line is missing, in inputs that may lack one.
-  var unexplained = FindingSample<Refutation>()
+  var unexplained = FindingSample<Finding>()
   var deviations = DeviationTally()
   /// For some rules, the latest step that probably breaks it.
-  var suspects: [Rule: Refutation] = [:]
+  var suspects: [Rule: Finding] = [:]
   /// By `Rule.number`, how often a rule was tested for the property that repeats it.
   var testCounts = [Int](repeating: 0, count: Rule.allCases.count)
   /// The further tests that read the trace as written.

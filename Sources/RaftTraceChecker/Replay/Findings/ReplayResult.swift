@@ -10,7 +10,7 @@ package struct ReplayResult {
   package var contradictions: [PropertyFinding]
   package private(set) var doubtedSteps: [DoubtedStep] = []
   /// The lines that apply an entry again, which only a restart without a line would explain.
-  package private(set) var repeatedApplies: [Refutation] = []
+  package private(set) var repeatedApplies: [Finding] = []
   /// Whether a finding that was only counted may hold, although the listed ones of its sort do not.
   package private(set) var mayHideFinding = false
   /// The first acknowledgement or commit that was dropped, although it may have shown a false matchIndex.
@@ -19,7 +19,7 @@ package struct ReplayResult {
   private var testCounts: [Int]
   private var writtenTestCounts: [Int]?
   private var proven: [PendingRefutation] = []
-  private var unexplained: [Refutation]
+  private var unexplained: [Finding]
 
   package func testCount(of rule: Rule) -> Int {
     testCounts[rule.number] + (writtenTestCounts?[rule.number] ?? 0)
@@ -62,8 +62,9 @@ package struct ReplayResult {
       replay.symbols.isDoubtful($0) || found.serversWithMissingLines.contains($0)
     }
     // A deviation is not called harmless once one like it has done harm.
-    let harmful = Set(proven.filter { !$0.isDirect }.compactMap { Self.milderForms[$0.refutation.firstRule] })
-    conformance.removeDeviations { harmful.contains($0.firstRule) }
+    let harmful = Set(
+      proven.filter { !$0.isDirect }.compactMap(\.refutation.rule).map { Self.milderForms[$0] })
+    conformance.removeDeviations { harmful.contains($0.nearMisses[0].rule) }
     conformance.suspects = Rule.allCases.compactMap { found.suspects[$0] }
     if found.partial.events > 0 {
       let open = unexplained.filter { $0.hasDistinctServers(replay.symbols) }
@@ -84,7 +85,7 @@ package struct ReplayResult {
   }
 
   /// Adds the steps that the six rules have proven wrong.
-  package mutating func add(_ steps: [Refutation]) {
+  package mutating func add(_ steps: [Finding]) {
     guard let file = steps.first?.position.file else { return }
     conformance.refutations += steps
     let isOneFile = conformance.refutations.allSatisfy { $0.position.file == file }
@@ -93,7 +94,7 @@ package struct ReplayResult {
   }
 
   /// Turns the risky steps that have done harm from deviations into violations.
-  package mutating func add(harmful steps: [Refutation]) {
+  package mutating func add(harmful steps: [Finding]) {
     conformance.removeDeviations { line in steps.contains { $0.position == line.position } }
     add(steps)
   }
@@ -119,7 +120,7 @@ package struct ReplayResult {
       proven.append(finding)
       guard var contradiction = finding.contradiction else { return }
       if contradiction.witnesses.isEmpty {
-        contradiction.witnesses = finding.refutation.causes + [line.witness]
+        contradiction.witnesses = finding.refutation.causes + [line.step]
       }
       contradiction.unlistedCount = line.unlistedCount
       contradictions.append(contradiction)
@@ -144,19 +145,19 @@ package struct ReplayResult {
     let direct = Set(proven.filter(\.isDirect).map(\.refutation.position))
     proven.removeAll { !$0.isDirect && direct.contains($0.refutation.position) }
     if proven.contains(where: { $0.refutation.missingStep != nil }) { proven.sort { $0.input < $1.input } }
-    var all: [Refutation] = []
+    var all: [Finding] = []
     var startsWithLostTerm: Set<SourcePosition> = []
     for finding in proven {
       let line = finding.refutation
       // Each reply from before a restart may prove the same loss.
-      let losesTerm = !finding.isDirect && line.firstRule == .restartKeepsTerm
+      let losesTerm = !finding.isDirect && line.rule == .restartKeepsTerm
       if losesTerm, !startsWithLostTerm.insert(line.position).inserted { continue }
       guard finding.isDirect, let last = all.last, last.position == line.position, last.server == line.server
       else {
         all.append(line)
         continue
       }
-      let isRepeated = last.nearMisses.contains { $0.rule == line.firstRule }
+      let isRepeated = last.nearMisses.contains { $0.rule == line.rule }
       if !isRepeated { all[all.count - 1].nearMisses += line.nearMisses }
     }
     // A bound may blame an earlier line than the one that exposes it.
@@ -166,14 +167,15 @@ package struct ReplayResult {
   }
 }
 
-extension Refutation {
-  package var firstRule: Rule { nearMisses[0].rule }
+extension Finding {
 
   /// Whether its server has a name of its own, and the two servers that it tells apart are two.
   ///
   /// A server's ID may appear after the rejected line, or never, if only its file names it.
   fileprivate func hasDistinctServers(_ symbols: TraceSymbols) -> Bool {
-    !symbols.isDoubtful(server) && Set(distinctServers.map(symbols.canonical)).count == distinctServers.count
+    let distinctServers = clash.distinctServers
+    return !symbols.isDoubtful(server)
+      && Set(distinctServers.map(symbols.canonical)).count == distinctServers.count
       && !distinctServers.contains(where: symbols.isNamedByFile)
   }
 }

@@ -9,7 +9,7 @@ package struct RiskyStep {
     case election(Term)
   }
 
-  package let step: Refutation
+  package let step: Finding
   package let risk: Risk
   /// The messages that show the harm; nil if only a property can.
   package var harm: [Witness]?

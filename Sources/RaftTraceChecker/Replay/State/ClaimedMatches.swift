@@ -137,7 +137,9 @@ struct ClaimedMatches {
   }
 
   /// - Parameter counted: the follower's link at the commit.
-  private func finding(against counted: Link, counting commit: Commit, in group: GroupID) -> PendingRefutation? {
+  private func finding(against counted: Link, counting commit: Commit, in group: GroupID)
+    -> PendingRefutation?
+  {
     let link = self[counted.follower]
     guard min(counted.answered, link.verified) < commit.index else { return nil }
     for claim in link.claims where claim.verified < commit.index && commit.index <= claim.index {
@@ -146,9 +148,11 @@ struct ClaimedMatches {
       let miss = NearMiss(
         of: .acknowledgesOnlyVerified, expected: .index(claim.verified), found: .index(claim.index))
       let causes = [claim.logEnd, claim.request, claim.isConfirmed ? nil : leadersEnd, commit.line]
-      let refutation = Refutation(
-        group: group, server: link.follower, position: claim.response.position,
-        shown: claim.response.statement, nearMisses: [miss],
+      let refutation = Finding(
+        group: group,
+        step: Witness(
+          position: claim.response.position, server: link.follower, statement: claim.response.statement),
+        nearMisses: [miss],
         causes: causes.compactMap(\.self).filter { $0.position != claim.response.position })
       return PendingRefutation(refutation: refutation)
     }

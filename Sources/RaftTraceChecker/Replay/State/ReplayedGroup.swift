@@ -49,5 +49,5 @@ struct RecentLeader {
 /// A vote request that shows less than its sender's log.
 struct Understatement {
   let term: Term
-  let request: Refutation
+  let request: Finding
 }

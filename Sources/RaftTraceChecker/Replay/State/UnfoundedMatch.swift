@@ -13,9 +13,9 @@ struct UnfoundedMatch {
 
   /// The acceptance as the wrong step, with a line that shows its effect on an index.
   func finding(for index: LogIndex, effect: Witness? = nil) -> PendingRefutation {
-    let refutation = Refutation(
-      group: group, server: response.server, position: response.position, shown: response.statement,
-      nearMisses: [NearMiss(lacking: previous)], causes: [request, effect].compactMap(\.self))
+    let refutation = Finding(
+      group: group, step: response, nearMisses: [NearMiss(lacking: previous)],
+      causes: [request, effect].compactMap(\.self))
     return PendingRefutation(refutation: refutation).violating(
       .acknowledgedBehindOther(response.server, index, previous: previous, own: nil))
   }

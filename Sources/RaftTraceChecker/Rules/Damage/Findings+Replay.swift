@@ -6,13 +6,13 @@ extension Findings {
     if let need = replay.conformance.unusedEvidence.compactMap({ need(after: $0, names.symbols) }).first {
       retract(facts, forWantOf: need)
     }
-    if let doubted = replay.doubtedSteps.first(where: { $0.step.nearMisses.first?.rule == rule }) {
+    if let doubted = replay.doubtedSteps.first(where: { $0.step.rule == rule }) {
       retract(facts, forWantOf: doubted.reason.rawValue)
     }
     var known: Set<SourcePosition> = []
     for found in replay.contradictions where found.clash.repeatedProperty == property {
       if let line = found.blamed, !known.insert(line).inserted { continue }
-      var violation = Violation(
+      var violation = Finding(
         property: property, group: found.group, clash: found.clash, witnesses: found.witnesses,
         firstUnexplained: found.blamed)
       violation.unlistedCount = found.unlistedCount

@@ -4,8 +4,8 @@ struct Findings {
   static let violationMaximum = 20
 
   let property: PropertyKind
-  private var sample = FindingSample<Violation>(maximum: violationMaximum)
-  var violations: [Violation] { sample.findings }
+  private var sample = FindingSample<Finding>(maximum: violationMaximum)
+  var violations: [Finding] { sample.findings }
   private(set) var violationCount = 0
   private var violatedGroups: Set<GroupID> = []
   /// The number of checks performed.
@@ -20,12 +20,12 @@ struct Findings {
   var partlyCheckedGroups: Set<GroupID> = []
 
   /// A violation that a missing line would explain, although nothing shows that one is missing.
-  var openViolation: Violation?
+  var openViolation: Finding?
 
   /// The first violation that the input cannot prove.
   private(set) var doubt: Doubt?
 
-  mutating func doubt(_ violation: @autoclosure () -> Violation, need: String) {
+  mutating func doubt(_ violation: @autoclosure () -> Finding, need: String) {
     doubt = doubt ?? Doubt(violation(), need: need)
   }
 
@@ -58,9 +58,9 @@ struct Findings {
   }
 
   /// The violations that hold for the trace as it is, but that further lines could explain.
-  private(set) var excuses: [Violation: PossibleExcuse] = [:]
+  private(set) var excuses: [Finding: PossibleExcuse] = [:]
 
-  mutating func violate(_ violation: @autoclosure () -> Violation, unless excuse: PossibleExcuse? = nil) {
+  mutating func violate(_ violation: @autoclosure () -> Finding, unless excuse: PossibleExcuse? = nil) {
     // What clients saw is neither void nor allowed, and its proof is costly.
     if property.isAboutClients, violationCount >= Self.violationMaximum { return countAnother() }
     let violation = violation()
@@ -88,7 +88,7 @@ struct Findings {
   mutating func violate(_ clash: Clash, at event: TraceEvent, witnesses: @autoclosure () -> [Witness]) {
     let property = property
     violate(
-      Violation(
+      Finding(
         property: property, group: event.group, clash: clash, witnesses: witnesses(),
         firstUnexplained: event.position))
   }

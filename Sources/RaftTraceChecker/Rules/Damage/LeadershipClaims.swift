@@ -86,7 +86,7 @@ struct LeadershipClaims {
   }
 
   /// The terms that several servers seem to have led, except those that a violation already reports.
-  func rivals(unreportedBy violations: [Violation], _ symbols: TraceSymbols) -> [PossibleRivals] {
+  func rivals(unreportedBy violations: [Finding], _ symbols: TraceSymbols) -> [PossibleRivals] {
     let reported = Set(violations.compactMap(\.contestedElection).map { Election(group: $0, term: $1) })
     let contested = claims.filter { $1.count > 1 && !reported.contains($0) }
     let rivals = contested.compactMap { election, claims -> PossibleRivals? in
@@ -141,7 +141,7 @@ extension TraceEvent {
   }
 }
 
-extension Violation {
+extension Finding {
   /// The group and the term that have two proven leaders.
   fileprivate var contestedElection: (GroupID, Term)? {
     if case .twoLeaders(_, _, let term) = clash { (group, term) } else { nil }

@@ -7,7 +7,7 @@ struct ServerNames {
   static let clusterNeed = "whether conflicting lines belong to the same cluster"
 
   /// Whether a violation names a server that shared its name with another, so that its lines cannot be attributed.
-  func isAmbiguous(_ violation: Violation) -> Bool {
+  func isAmbiguous(_ violation: Finding) -> Bool {
     var servers = violation.witnesses.map(\.server)
     if case .twoLeaders(let a, let b, _) = violation.clash { servers += [a, b] }
     return servers.contains(where: symbols.isDoubtful)

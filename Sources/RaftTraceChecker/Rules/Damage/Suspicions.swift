@@ -25,7 +25,7 @@ struct Suspicions {
   /// Adds the suspicions that no violation covers, and leaves open the properties that they put in doubt.
   mutating func complete(_ ruling: inout Ruling, _ lifetimes: ClusterLifetimes) {
     let symbols = ruling.symbols
-    let violations = ruling.standingViolations
+    let violations = ruling.standing.filter { !$0.isRefutation }
     var report = ruling.frame
     report.properties = report.properties.map { claims.completing($0, symbols) }
     report.troubles = diagnostics

@@ -40,7 +40,7 @@ struct TermRegressions {
   }
 
   /// The regressions that no violation already reports.
-  func unreported(by violations: [Violation], _ lifetimes: ClusterLifetimes) -> [TermRegression] {
+  func unreported(by violations: [Finding], _ lifetimes: ClusterLifetimes) -> [TermRegression] {
     let reported = Set(violations.flatMap { $0.witnesses.map(\.position) })
     let undecided = Set(lifetimes.undecided.flatMap(\.restarts).map(\.position))
     return found.filter { !reported.contains($0.position) }.map { regression in

@@ -35,8 +35,9 @@ final class DiskWrites: EventReader {
     let miss = NearMiss(of: .acknowledgesOnlyStored, expected: .index(limit.index), found: .index(index))
     let accepted = peers.acceptedRequests(of: slot)
     let response = accepted.last { $0.request.value.body.reachedIndex == index }?.response ?? promise.witness
-    let refutation = Refutation(
-      group: event.group, server: follower, position: response.position, shown: response.statement,
+    let refutation = Finding(
+      group: event.group,
+      step: Witness(position: response.position, server: follower, statement: response.statement),
       nearMisses: [miss], causes: [limit.witness, delivery])
     recorder.record(PendingRefutation(refutation: refutation).provided(.logsEveryWrite(slot: slot)))
   }

@@ -87,8 +87,9 @@ final class DivergentCommands: EventReader {
     _ index: LogIndex, from request: Cited<Message>, acceptedAt response: Witness
   ) -> PendingRefutation {
     let miss = LogChanges.missOfStored(.index(index), sent: nil)
-    let refutation = Refutation(
-      group: event.group, server: event.server, position: response.position, shown: response.statement,
+    let refutation = Finding(
+      group: event.group,
+      step: Witness(position: response.position, server: event.server, statement: response.statement),
       nearMisses: [miss], causes: [request.receipt])
     return PendingRefutation(refutation: refutation)
   }

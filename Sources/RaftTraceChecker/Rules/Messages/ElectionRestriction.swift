@@ -122,8 +122,10 @@ final class ElectionRestriction: EventReader {
   private func blameUnderstatement(of candidate: ServerID, in term: Term) -> Witness? {
     guard let claim = understated[candidate], claim.term == term else { return nil }
     let request = claim.request
-    if !recorder.findings.hasFinding(at: request.position) { recorder.record(PendingRefutation(refutation: request)) }
-    return request.witness
+    if !recorder.findings.hasFinding(at: request.position) {
+      recorder.record(PendingRefutation(refutation: request))
+    }
+    return request.step
   }
 }
 

@@ -8,7 +8,7 @@
 struct MixedCommits {
   /// A request whose commit index its sender may have read after the request's term.
   struct Request {
-    let step: Refutation
+    let step: Finding
     let rpc: UInt64?
     /// The highest commit index that the sender announced during the request's term.
     let trusted: LogIndex

@@ -84,8 +84,9 @@ final class PromisedEntries: EventReader {
     let isShort = answered.allSatisfy { $0.term == term && ($0.append?.reach).isKnownBelow(held.index) }
     let isInHandler = request.line.position < cut.position && held.witness.position < request.line.position
     guard isShort, isInHandler, held.term == term, cut.value <= held.index else { return }
-    let refutation = Refutation(
-      group: event.group, server: event.server, position: cut.position, shown: .truncated(from: cut.value),
+    let refutation = Finding(
+      group: event.group,
+      step: Witness(position: cut.position, server: event.server, statement: .truncated(from: cut.value)),
       nearMisses: [missOfLoss(.index(held.index), .index(cut.value.previous))], causes: [held.witness])
     recorder.record(PendingRefutation(refutation: refutation).triggered(by: request.line.receipt))
     promises.forgetEntries()

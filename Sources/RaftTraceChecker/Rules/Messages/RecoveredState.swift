@@ -148,8 +148,9 @@ final class RecoveredState: EventReader {
       OneVote.judge(term: recovered, after: term) == .contradicted
     else { return nil }
     let causes = [vote, restart].filter { $0.position != line.position }
-    let refutation = Refutation(
-      group: event.group, server: event.server, position: line.position, shown: line.statement,
+    let refutation = Finding(
+      group: event.group,
+      step: Witness(position: line.position, server: event.server, statement: line.statement),
       nearMisses: [missOfRecovered(recovered, term)], causes: causes)
     return PendingRefutation(refutation: refutation)
   }

@@ -7,11 +7,11 @@ struct RepeatedCampaigns {
   private struct Request {
     let term: Term
     let log: LogPosition
-    let line: Refutation
+    let line: Finding
     /// The end or start of a process since then.
     var restart: Witness?
     /// The first request with the complete evidence, once a later process has asked with a less up-to-date log.
-    var overstatement: Refutation?
+    var overstatement: Finding?
   }
 
   private static let termMaximum = 16
@@ -23,7 +23,7 @@ struct RepeatedCampaigns {
 
   /// - Returns: the first request, if the event shows that the second campaign has won.
   @inline(__always)
-  mutating func consider(_ event: TraceEvent, slot: Int) -> Refutation? {
+  mutating func consider(_ event: TraceEvent, slot: Int) -> Finding? {
     if event.isStart || event.name == .crash || event.name == .stop { noteRestart(event, slot) }
     if event.name == .messageSent, event.messageType == .requestVoteRequest { noteRequest(event, slot) }
     return openCount > 0 ? noteLeadership(event, slot) : nil
@@ -55,7 +55,7 @@ struct RepeatedCampaigns {
     }
     var miss = NearMiss(of: .requestShowsOwnLog, found: .position(log)).inDoubt()
     miss.dialectParameter = nil
-    own.append(Request(term: term, log: log, line: Refutation(of: event, .sent(message), [miss], causes: [])))
+    own.append(Request(term: term, log: log, line: Finding(of: event, .sent(message), [miss], causes: [])))
   }
 
   private mutating func keep(_ own: [Request], in slot: Int) {
@@ -64,7 +64,7 @@ struct RepeatedCampaigns {
     openCount += requests[slot]?.count { $0.overstatement != nil } ?? 0
   }
 
-  private mutating func noteLeadership(_ event: TraceEvent, _ slot: Int) -> Refutation? {
+  private mutating func noteLeadership(_ event: TraceEvent, _ slot: Int) -> Finding? {
     var led: Term?
     event.forEachLeadership { if $0.leader == event.server { led = $0.term } }
     guard let led, let own = requests[slot], let step = own.first(where: { $0.term == led })?.overstatement

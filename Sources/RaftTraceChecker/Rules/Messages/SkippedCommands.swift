@@ -94,7 +94,7 @@ final class SkippedCommands: EventReader {
   private func withdrawSkip(of index: LogIndex) {
     appliedCommands.skips[AppliedCommands.place(of: index)] = nil
     recorder.withdrawFindings {
-      $0.refutation.firstRule == .commandIsApplied && $0.refutation.nearMisses[0].expected == .index(index)
+      $0.refutation.rule == .commandIsApplied && $0.refutation.nearMisses[0].expected == .index(index)
     }
   }
 
@@ -102,9 +102,8 @@ final class SkippedCommands: EventReader {
     let line = skip.after.witness
     guard peer.server != line.server else { return }
     let miss = NearMiss(of: .commandIsApplied, expected: .index(skip.index), found: .index(skip.after.index))
-    let refutation = Refutation(
-      group: event.group, server: line.server, position: line.position, shown: line.statement,
-      nearMisses: [miss], causes: [peer, skip.before])
+    let refutation = Finding(
+      group: event.group, step: line, nearMisses: [miss], causes: [peer, skip.before])
     recorder.record(PendingRefutation(refutation: refutation).provided(skip.doubt.map { .inDoubt($0) }))
   }
 }

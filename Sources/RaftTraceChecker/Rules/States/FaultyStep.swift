@@ -54,9 +54,9 @@ package struct FaultyStep: Hashable, Sendable {
   }
 
   /// The step in the form of the replay's findings.
-  package var refutation: Refutation {
-    var refutation = Refutation(
-      group: group, server: step.server, position: step.position, shown: step.statement, nearMisses: [miss],
+  package var refutation: Finding {
+    var refutation = Finding(
+      group: group, step: step, nearMisses: [miss],
       causes: evidence.filter { $0.position != step.position })
     refutation.recordedFault = fault
     refutation.recordedTerm = term

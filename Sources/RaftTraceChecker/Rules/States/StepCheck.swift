@@ -125,7 +125,7 @@ struct StepCheck {
     let order = LineOrder(symbols)
     let known = replayed.contradictions.filter { $0.group == record.group && !$0.restsOnWriting }
     let blamedLines = Set(known.map { Blame(line: $0.blamed, property: $0.clash.repeatedProperty) })
-    var refutations: [Refutation] = []
+    var refutations: [Finding] = []
     for step in steps {
       let isRefined = refining.contains { !order.isLater($0.position, than: step.step.position) }
       let isNew = !refutedLines.contains(step.step.position) && !isRefined
@@ -176,7 +176,7 @@ struct StepCheck {
 }
 
 extension FaultyStep {
-  fileprivate init?(applyingAgain line: Refutation, in record: TermRecord) {
+  fileprivate init?(applyingAgain line: Finding, in record: TermRecord) {
     guard case .index(let next)? = line.nearMisses.first?.expected,
       case .index(let index)? = line.nearMisses.first?.found,
       let history = record.histories(of: line.server).first
@@ -185,7 +185,7 @@ extension FaultyStep {
     let place = TermRecord.Place(
       history: history, index: states.lastIndex { $0.position <= line.position } ?? 0)
     self.init(
-      fault: .appliesAgain(index, after: next.previous), group: line.group, step: line.witness,
+      fault: .appliesAgain(index, after: next.previous), group: line.group, step: line.step,
       term: record[place].term, evidence: line.causes, needs: .answers, place: place)
   }
 }

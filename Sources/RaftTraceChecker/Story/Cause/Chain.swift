@@ -1,6 +1,6 @@
 /// Damage, the first step on which it depends that the six rules contradict, and the replay's findings on the way.
 struct Chain {
-  let damage: Violation
+  let damage: Finding
   let cause: FaultyStep
   private let record: TermRecord
   private let order: LineOrder
@@ -27,11 +27,11 @@ struct Chain {
   private var line: SourcePosition { cause.step.position }
 
   /// The earliest of the replay's findings that lies on the chain.
-  func firstLink(among steps: [Refutation]) -> Refutation? {
+  func firstLink(among steps: [Finding]) -> Finding? {
     steps.first(where: refinesCause) ?? steps.first(where: includes)
   }
 
-  func includes(_ step: Refutation) -> Bool {
+  func includes(_ step: Finding) -> Bool {
     step.group == damage.group && (step.position == line || showsCause(step)) || refinesCause(step)
   }
 
@@ -40,7 +40,7 @@ struct Chain {
   /// - Parameters:
   ///   - rule: the rule that the finding breaks.
   ///   - link: the finding with which the chain begins.
-  func outranks(_ other: SourcePosition, breaking rule: Rule?, with link: Refutation?) -> Bool {
+  func outranks(_ other: SourcePosition, breaking rule: Rule?, with link: Finding?) -> Bool {
     let isProven = cause.isCertain || link != nil
     if order.isLater(other, than: line) {
       let followsDamage = damage.witnesses.allSatisfy { order.isLater(other, than: $0.position) }
@@ -50,38 +50,33 @@ struct Chain {
     guard ![.changeIsOneStep, .changeWaitsForCommit, .changeNeedsOwnCommit].contains(rule) else {
       return false
     }
-    let isRepeated = rule == link?.firstRule ?? cause.rule
+    let isRepeated = rule == link?.rule ?? cause.rule
     let isHarmless = judgedLines.contains(other)
     return isHarmless && (isProven || isRepeated) || isRepeated && link != nil
   }
 
   /// Whether a finding is about another line of the same step: a reply, or the state after it or a start.
-  private func showsCause(_ step: Refutation) -> Bool {
+  private func showsCause(_ step: Finding) -> Bool {
     guard step.server == cause.step.server else { return false }
     let previous = cause.place.previous.map { record[$0] }
     let isOwnReply = previous?.deed == .sendsVote && previous?.position == step.position
-    if isOwnReply { return step.firstRule == cause.rule }
+    if isOwnReply { return step.rule == cause.rule }
     guard order.isLater(step.position, than: line) else { return false }
     let next = record.place(after: cause.place).map { record[$0].position }
     let followsDirectly = next.map { !order.isLater(step.position, than: $0) } ?? true
-    return followsDirectly && (step.firstRule == cause.rule || cause.fault.isInRestart)
+    return followsDirectly && (step.rule == cause.rule || cause.fault.isInRestart)
   }
 
   /// Whether a rule about messages or disks is broken in the term of the cause, and before it.
   ///
   /// A commit without a quorum may thus turn out to be a follower's false acknowledgement.
-  private func refinesCause(_ step: Refutation) -> Bool {
+  private func refinesCause(_ step: Finding) -> Bool {
     // Each leader of a contested term is on the chain.
-    let isRival = cause.rule == .leaderHasVotes && step.firstRule == .leaderHasVotes
+    let isRival = cause.rule == .leaderHasVotes && step.rule == .leaderHasVotes
     guard step.group == damage.group, !step.isSymptom, isRival || !judgedLines.contains(step.position) else {
       return false
     }
     return !order.isLater(step.position, than: line)
       && record.term(of: step.server, at: step.position) == cause.term
   }
-}
-
-extension Refutation {
-  /// Whether a correct server takes the step when it obeys a leader that should not have been elected.
-  var isSymptom: Bool { nearMisses.allSatisfy { $0.rule == .committedNotTruncated } }
 }

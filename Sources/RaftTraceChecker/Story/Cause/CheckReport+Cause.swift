@@ -9,7 +9,7 @@ extension CheckReport {
   }
 
   /// The first wrong step on which a violation depends; nil if the record of terms shows none.
-  package func tracedCause(of violation: Violation) -> FaultyStep? {
+  package func tracedCause(of violation: Finding) -> FaultyStep? {
     guard let tracer = tracers[violation.group] else { return nil }
     if let cause = tracer.cause(of: violation, among: violations) { return cause }
     return faultyStep(at: violation.firstUnexplained, in: violation.group).flatMap {
@@ -55,7 +55,9 @@ extension CheckReport {
     let showsLogs =
       record.kinds.hasAppendLines
       || record.offices.contains { $0.firstLog.map { record[$0].statesLog } == true }
-    let isAboutLogs = violations.contains { $0.group == group && $0.isSymptom && $0.kind != .electionSafety }
+    let isAboutLogs = violations.contains {
+      $0.group == group && $0.isSymptom && $0.property != .electionSafety
+    }
     let needs: [Need?] = [
       record.coverage.showsVotes ? nil : .votes, showsLogs || !isAboutLogs ? nil : .logs,
       record.coverage.committers.isEmpty && isAboutLogs ? .commits : nil,
@@ -64,10 +66,10 @@ extension CheckReport {
   }
 }
 
-extension Violation {
+extension PropertyKind {
   /// Whether correct steps can lead to it after a wrong one.
   package var isSymptom: Bool {
     [.electionSafety, .logMatching, .leaderCompleteness, .stateMachineSafety, .committedNeverOverwritten]
-      .contains(kind)
+      .contains(self)
   }
 }

@@ -2,7 +2,7 @@ extension CheckReport {
   /// Puts the finding in front whose story has the cause of the damage.
   ///
   /// - Parameter steps: all findings of the replay, also those that the report does not list.
-  mutating func leadWithCause(among steps: [Refutation]) {
+  mutating func leadWithCause(among steps: [Finding]) {
     guard let group = leadingRefutation?.group ?? violations.first?.group, let chain = Chain(in: group, self)
     else { return }
     let link = chain.firstLink(among: steps)
@@ -10,14 +10,14 @@ extension CheckReport {
     let firstStep = leadingRefutation
     var isFirstStepIndependent = false
     if let firstStep, !firstStep.isSymptom, firstStep != link?.alone {
-      guard givesWay(firstStep.position, breaking: firstStep.firstRule, to: chain, link) else { return }
+      guard givesWay(firstStep.position, breaking: firstStep.rule, to: chain, link) else { return }
       isFirstStepIndependent = isIndependent(firstStep.position, of: chain)
     }
     if link == nil { leadingLayer = .facts }
     let hasPlace = isFirstStepIndependent || link != nil && firstStep != nil
     if !hasPlace, let first = violations.first, !first.isSymptom, let own = first.firstUnexplained {
       let isCause = own == link?.position ?? line
-      guard !isCause, givesWay(own, breaking: first.kind.rule, to: chain, link) else { return }
+      guard !isCause, givesWay(own, breaking: first.rule, to: chain, link) else { return }
     }
     if let link {
       conformance?.lead(with: link.alone)
@@ -29,13 +29,13 @@ extension CheckReport {
     }
     // Figure 8 is known by the name of its wrong step.
     let leading =
-      violations.first { $0.kind == .commitCurrentTerm && $0.firstUnexplained == line } ?? chain.damage
+      violations.first { $0.property == .commitCurrentTerm && $0.firstUnexplained == line } ?? chain.damage
     violations = [leading] + violations.filter { $0 != leading }
   }
 
   /// Whether a finding that is wrong in itself leaves its place to the chain.
   private func givesWay(
-    _ line: SourcePosition, breaking rule: Rule?, to chain: Chain, _ link: Refutation?
+    _ line: SourcePosition, breaking rule: Rule?, to chain: Chain, _ link: Finding?
   ) -> Bool {
     faultyStep(at: line, in: chain.damage.group) != nil || chain.outranks(line, breaking: rule, with: link)
   }

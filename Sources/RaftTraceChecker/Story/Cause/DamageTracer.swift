@@ -40,7 +40,7 @@ struct DamageTracer: Sendable {
   /// Nil if the violation is no consequence of another step, or if the record shows no such step.
   ///
   /// - Parameter others: the violations of the group; a correct server may break a rule once one of them has happened.
-  func cause(of violation: Violation, among others: [Violation] = []) -> FaultyStep? {
+  func cause(of violation: Finding, among others: [Finding] = []) -> FaultyStep? {
     guard var cause = nearestCause(of: violation) else { return nil }
     while let harm = others.first(where: cause.mayFollow), let earlier = nearestCause(of: harm),
       earlier.isShown, earlier.precedes(cause)
@@ -50,7 +50,7 @@ struct DamageTracer: Sendable {
     return cause
   }
 
-  private func nearestCause(of violation: Violation) -> FaultyStep? {
+  private func nearestCause(of violation: Finding) -> FaultyStep? {
     guard let damage = Dependence(violation, judge) else {
       return InterruptedLeader(judge.record).explanation(of: violation)
     }
@@ -89,7 +89,7 @@ extension FaultyStep {
   var isShown: Bool { !restsOnAbsence && !needs.contains(.inference) }
 
   /// Whether a follower may take this step only because its leader should not have been elected.
-  fileprivate func mayFollow(_ harm: Violation) -> Bool {
+  fileprivate func mayFollow(_ harm: Finding) -> Bool {
     guard harm.group == group, let indices, fault.isFollowersStep else { return false }
     switch harm.clash {
     case .twoLeaders(_, _, let contested): return contested == term

@@ -14,7 +14,7 @@ struct Dependence {
   }
 
   private let judge: RecordJudge
-  private let violation: Violation
+  private let violation: Finding
   /// The index at which logs differ.
   private var index: LogIndex?
   /// The leaders of the terms that matter and have several.
@@ -25,7 +25,7 @@ struct Dependence {
   private var isAboutCommits = true
 
   /// Nil if a correct step cannot cause the violation.
-  init?(_ violation: Violation, _ judge: RecordJudge) {
+  init?(_ violation: Finding, _ judge: RecordJudge) {
     self.judge = judge
     self.violation = violation
     var terms: [Term?] = []

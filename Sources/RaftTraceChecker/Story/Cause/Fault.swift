@@ -2,16 +2,10 @@
 ///
 /// Reports, JSON, SARIF, pictures and `minimize` all show this one value.
 package struct Fault: Sendable {
-  /// What proves the step wrong.
-  package enum Proof: Sendable {
-    /// One of the six rules contradicts it in the record of terms.
-    case recorded(FaultyStep)
-    case replayed(Refutation)
-    /// It violates a property by itself.
-    case property(Violation)
-  }
-
-  package let proof: Proof
+  /// The finding that proves the step wrong, or the damage that was traced back to it.
+  package let finding: Finding
+  /// The step as the six rules contradict it in the record of terms; nil if they do not.
+  package let recorded: FaultyStep?
   package let rule: Rule
   package let step: Witness
   /// Nil if the rule is none of the six, or if only the proof has the values.
@@ -20,15 +14,15 @@ package struct Fault: Sendable {
   /// The commit, the elections and the last line through which the step has done damage.
   package private(set) var chain: [Witness] = []
   /// Nil if no damage is known to depend on the step.
-  package private(set) var damage: Violation?
+  package private(set) var damage: Finding?
 
   /// The fault of a line that the replay or the six rules have refuted.
-  package init?(_ refutation: Refutation, in report: CheckReport) {
+  package init?(_ refutation: Finding, in report: CheckReport) {
     guard let miss = refutation.nearMisses.first else { return nil }
-    let recorded = report.faultyStep(at: refutation.position, in: refutation.group)
-    proof = recorded.map(Proof.recorded) ?? .replayed(refutation)
+    recorded = report.faultyStep(at: refutation.position, in: refutation.group)
+    finding = refutation
     rule = miss.rule
-    step = refutation.witness
+    step = refutation.step
     values = refutation.fault
     isCertain = true
     if let found = Chain(in: refutation.group, report), found.includes(refutation) {
@@ -41,10 +35,11 @@ package struct Fault: Sendable {
   /// The fault behind a violation; nil if no step is to blame, or if no rule states the property.
   ///
   /// - Parameter traced: the cause that the report has found for it.
-  package init?(behind violation: Violation, traced: FaultyStep?, in report: CheckReport) {
+  package init?(behind violation: Finding, traced: FaultyStep?, in report: CheckReport) {
+    finding = violation
     let isOwnStep = !violation.isSymptom && traced?.step.position == violation.firstUnexplained
     if let traced, !traced.fault.isGuessedInterruption {
-      proof = .recorded(traced)
+      recorded = traced
       rule = traced.rule
       step = traced.step
       values = traced.fault
@@ -54,10 +49,10 @@ package struct Fault: Sendable {
         return
       }
     } else {
-      guard !violation.isSymptom, let own = violation.kind.rule,
+      guard !violation.isSymptom, let own = violation.rule,
         let line = violation.witnesses.last(where: { $0.position == violation.firstUnexplained })
       else { return nil }
-      proof = .property(violation)
+      recorded = nil
       rule = own
       step = line
       values = nil
@@ -69,7 +64,7 @@ package struct Fault: Sendable {
     follow(found.cause.lines, to: found.damage, report.lineOrder)
   }
 
-  private mutating func follow(_ links: [Witness], to harm: Violation, _ order: LineOrder) {
+  private mutating func follow(_ links: [Witness], to harm: Finding, _ order: LineOrder) {
     let end = harm.witnesses.last { line in
       !harm.witnesses.contains { order.isLater($0.position, than: line.position) }
     }
@@ -88,7 +83,7 @@ extension FaultyStep {
 
 extension CheckReport {
   /// The first damage whose proof has a step as a premise, as two leaders have each of their elections.
-  fileprivate func damage(provenBy step: Witness) -> Violation? {
+  fileprivate func damage(provenBy step: Witness) -> Finding? {
     violations.first { $0.isSymptom && $0.witnesses.contains(step) }
   }
 }

@@ -6,7 +6,7 @@ struct InterruptedLeader {
 
   init(_ record: TermRecord) { self.record = record }
 
-  func explanation(of violation: Violation) -> FaultyStep? {
+  func explanation(of violation: Finding) -> FaultyStep? {
     guard let last = violation.witnesses.last else { return nil }
     switch violation.clash {
     case .commitFell(_, let higher, let lower): return overlappingCommits(lower, higher, at: last)

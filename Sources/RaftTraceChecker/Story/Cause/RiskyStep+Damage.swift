@@ -1,6 +1,6 @@
 extension RiskyStep {
   /// The step with the lines that show its harm; nil if none do.
-  func refutation(given violations: [Violation]) -> Refutation? {
+  func refutation(given violations: [Finding]) -> Finding? {
     guard let lines = harm ?? violations.first(where: isCause)?.witnesses else { return nil }
     var refutation = step
     let cited = Set([step.position] + step.causes.map(\.position))
@@ -8,7 +8,7 @@ extension RiskyStep {
     return refutation
   }
 
-  private func isCause(of violation: Violation) -> Bool {
+  private func isCause(of violation: Finding) -> Bool {
     guard violation.group == step.group else { return false }
     let clash = violation.clash
     switch risk {

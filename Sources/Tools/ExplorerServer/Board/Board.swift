@@ -91,7 +91,7 @@ struct Board {
     -> [Fact]?
   {
     let sentences = Sentences(symbols: trace.symbols)
-    return report.violations.lazy.filter { $0.kind.name == property }.map { violation in
+    return report.violations.lazy.filter { $0.name == property }.map { violation in
       violation.witnesses.compactMap { witness in
         trace.step(at: witness.position).map { Fact(step: $0, text: sentences.sentence(witness)) }
       }

@@ -1,6 +1,6 @@
 import RaftModel
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceRendering
 
 /// What the page shows when its URL names nothing.

@@ -119,7 +119,7 @@ struct RaftImport {
   /// The verdict and the violated properties, which must be equal for the trace and for the model's run.
   private static func outcome(_ report: CheckReport) -> [String] {
     (report.verdict == .violates ? ["violates"] : [])
-      + Set(report.violations.map(\.kind.name)).sorted()
+      + Set(report.violations.map(\.name)).sorted()
   }
 
   /// How the outcome of a step differs from what the trace shows; nil if it does not.

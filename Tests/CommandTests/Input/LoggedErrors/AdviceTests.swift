@@ -125,7 +125,7 @@ struct AdviceTests {
     (
       """
       [7] 2031/03/04 05:06:07.000001 [INF] Starting nats-server
-      [7] 2031/03/04 05:06:08.000000 [ERR] 10.9.8.7:51234 - cid:77 - Publish Violation - Subject "alerts.oom-kill"
+      [7] 2031/03/04 05:06:08.000000 [ERR] 10.9.8.7:51234 - cid:77 - Publish Finding - Subject "alerts.oom-kill"
       """, "INCONCLUSIVE", "out of memory"
     ),
     // One queue's member ends, and not its node.

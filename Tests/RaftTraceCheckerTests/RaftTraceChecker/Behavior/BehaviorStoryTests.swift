@@ -32,7 +32,7 @@ struct BehaviorStoryTests {
   func staleLog(_ form: BehaviorSketch.Form) throws {
     let text = "Write a =1\nCopy b =1\nCommit a !1\nTimeout c C1 >c\nTimeout c C2\nBug b F2 >c\nLead c L2"
     let story = try expectBug("voteLogUpToDate", in: Self.voted + text, form)
-    #expect(story.outcome?.violation.kind == .leaderCompleteness)
+    #expect(story.outcome?.violation.property == .leaderCompleteness)
   }
 
   private static let faults: [(String, String)] = [
@@ -139,9 +139,9 @@ struct BehaviorStoryTests {
     let start = Self.written + "Elect b L2 c F2\nWrite b =2\n"
     let old = start + "Elect a L3 c F3\nCopy c =1\nBug a !1\nElect b L4 c F4"
     #expect(
-      try expectBug("commitNeedsCurrentTerm", in: old).outcome?.violation.kind == .leaderCompleteness)
+      try expectBug("commitNeedsCurrentTerm", in: old).outcome?.violation.property == .leaderCompleteness)
     let mixed = start + "Write b =22\nYield a F2\nBug a =12"
-    #expect(try expectBug("acceptNeedsPrevious", in: mixed).outcome?.violation.kind == .logMatching)
+    #expect(try expectBug("acceptNeedsPrevious", in: mixed).outcome?.violation.property == .logMatching)
   }
 
   @Test("A quorum is one of the leader's configuration")

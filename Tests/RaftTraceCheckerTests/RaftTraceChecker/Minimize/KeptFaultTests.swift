@@ -51,7 +51,7 @@ struct KeptFaultTests {
     #expect(small.report.damage.isEmpty == original.report.damage.isEmpty, hint)
     #expect(Set(small.report.damage).isSubset(of: original.report.damage), hint)
     guard let damage = before.fault?.damage else { return }
-    #expect(after.fault?.damage?.kind == damage.kind, hint)
+    #expect(after.fault?.damage?.property == damage.property, hint)
   }
 
   /// Chance alone seldom reaches a mutant's bug, so the simulator goes on from the shortest run that is known to show it.

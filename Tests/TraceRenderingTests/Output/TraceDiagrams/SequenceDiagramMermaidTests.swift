@@ -9,7 +9,7 @@ import TraceFormat
 
 @Suite("Sequence diagrams in Mermaid's language")
 struct SequenceDiagramMermaidTests {
-  static func diagram(_ trace: SampleTrace, _ violations: [Violation] = []) -> SequenceDiagram {
+  static func diagram(_ trace: SampleTrace, _ violations: [Finding] = []) -> SequenceDiagram {
     let selection = EventSelection(of: trace.events, for: .sequenceDiagram, violations: violations)
     return SequenceDiagram(selection, symbols: trace.symbols)
   }
@@ -73,7 +73,7 @@ struct SequenceDiagramMermaidTests {
       let vote = trace.vote("\(name)\(i)", for: "\(name)\(i - 1)", term: 1)
       if i == 200 { position = vote }
     }
-    let violation = Violation(
+    let violation = Finding(
       property: .electionSafety, group: GroupID(0), clash: .twoLeaders(ServerID(0), ServerID(1), Term(1)),
       witnesses: [Witness(position: position, server: ServerID(200), statement: .becameLeader(Term(1)))])
     let selection = EventSelection(

@@ -8,7 +8,7 @@ import TraceFormat
 
 @Suite("The contents of a sequence diagram")
 struct SequenceDiagramTests {
-  private func diagram(_ trace: SampleTrace, _ violations: [Violation] = []) -> SequenceDiagram {
+  private func diagram(_ trace: SampleTrace, _ violations: [Finding] = []) -> SequenceDiagram {
     SequenceDiagram(
       EventSelection(of: trace.events, for: .sequenceDiagram, violations: violations), symbols: trace.symbols)
   }
@@ -79,7 +79,7 @@ struct SequenceDiagramTests {
     let position = trace.add("n2", .messageSent(answer))
     trace.add("n1", .observed, term: 1)
     trace.add("n1", .messageReceived(answer))
-    let violation = Violation(
+    let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
       clash: .twoVotes(voter: trace.id("n2"), trace.id("n1"), trace.id("n3"), Term(1)),
       witnesses: [

@@ -8,7 +8,7 @@ import TraceFormat
 
 @Suite("State graphs in the DOT language")
 struct StateGraphDOTTests {
-  static func graph(_ trace: SampleTrace, _ violations: [Violation] = [], maximum: Int? = nil) -> StateGraph {
+  static func graph(_ trace: SampleTrace, _ violations: [Finding] = [], maximum: Int? = nil) -> StateGraph {
     let selection = EventSelection(
       of: trace.events, for: .stateGraph, maximum: maximum, violations: violations)
     return StateGraph(selection, symbols: trace.symbols)

@@ -51,7 +51,7 @@ struct EventSelectionTests {
     trace.add("n3", .observed)
     let near = trace.add("n3", .roleChanged(.follower), term: 77)
     for _ in 0..<500 { trace.add("n1", .roleChanged(.leader), term: 78) }
-    let violation = Violation(
+    let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
       clash: .twoVotes(voter: trace.id("n3"), trace.id("n1"), trace.id("n2"), Term(77)),
       witnesses: [
@@ -65,8 +65,8 @@ struct EventSelectionTests {
 
   @Test("The first violation of each property is drawn, at most three, and the others are counted")
   func drawnViolations() {
-    func violation(_ property: PropertyKind, _ group: UInt32 = 0) -> Violation {
-      Violation(
+    func violation(_ property: PropertyKind, _ group: UInt32 = 0) -> Finding {
+      Finding(
         property: property, group: GroupID(group), clash: .entriesDiffer(LogIndex(1), Term(1)), witnesses: [])
     }
     let found = [

@@ -20,7 +20,7 @@ struct EventSelector {
   ///   - violations: the violated properties that it found.
   init(
     for picture: PictureKind, filter: EventFilter = EventFilter(), maximum: Int? = nil,
-    refutations: [Refutation] = [], violations: [Violation] = []
+    refutations: [Finding] = [], violations: [Finding] = []
   ) {
     let limit = max(1, maximum ?? picture.defaultMaximum)
     self.filter = filter
@@ -63,7 +63,7 @@ extension EventSelection {
   /// Selects from events that are all in memory.
   init(
     of events: [TraceEvent], for picture: PictureKind, filter: EventFilter = EventFilter(),
-    maximum: Int? = nil, violations: [Violation] = []
+    maximum: Int? = nil, violations: [Finding] = []
   ) {
     var selector = EventSelector(for: picture, filter: filter, maximum: maximum, violations: violations)
     for event in events { selector.add(event) }

@@ -12,8 +12,8 @@ struct RuleSentencesTests {
     _ shown: Statement = .stopped
   ) -> RuleSentences {
     Cast().sentences.explanation(
-      of: Refutation(
-        group: GroupID(0), server: Cast.n2, position: Self.line, shown: shown,
+      of: Finding(
+        group: GroupID(0), step: Witness(position: Self.line, server: Cast.n2, statement: shown),
         nearMisses: [NearMiss(of: rule, expected: expected, found: found)], causes: []))
   }
 
@@ -51,7 +51,7 @@ struct RuleSentencesTests {
 
   @Test("every contradiction has whole sentences", arguments: ClashSample.all)
   func clash(sample: ClashSample) {
-    let violation = Violation(
+    let violation = Finding(
       property: .electionSafety, group: GroupID(0), clash: sample.clash, witnesses: [])
     expectWhole(Cast().sentences.explanation(of: violation))
   }
@@ -83,7 +83,7 @@ struct RuleSentencesTests {
     let request = Message(
       source: Cast.n1, destination: .known(Cast.n2), term: .known(Term(1)),
       body: .appendEntriesRequest(AppendEntriesRequest()))
-    let violation = Violation(
+    let violation = Finding(
       property: .logWellFormed, group: GroupID(0),
       clash: .entryTermAheadOfServer(Cast.n2, entryTerm: Term(2), currentTerm: Term(1)),
       witnesses: [Witness(position: Self.line, server: Cast.n2, statement: .received(request))])

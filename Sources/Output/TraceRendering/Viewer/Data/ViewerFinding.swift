@@ -32,19 +32,13 @@ struct ViewerFinding {
     let context = ReportContext(result)
     let words = StatisticsSentences(forDiagrams: context.symbols)
     let marks = StoryMarks(result)
-    var violations = report.violations
-    var refutations = report.conformance?.refutations ?? []
-    switch diagnosis.story?.subject {
-    case .violation(let first)?: violations.removeAll { $0 == first }
-    case .refutation(let first)?: refutations.removeAll { $0 == first }
-    case nil: break
-    }
-    var seen: Set<PropertyKind> = []
-    let isFirst = violations.map { seen.insert($0.kind).inserted }
-    let rest: [ReportedViolation] =
-      zip(violations, isFirst).filter(\.1).map { .property($0.0) } + refutations.map { .step($0) }
-      + zip(violations, isFirst).filter { !$0.1 }.map { .property($0.0) }
-    let lead = ReportedViolation.leading(in: report, diagnosis).asList.filter { _ in diagnosis.story != nil }
+    let subject = diagnosis.story?.subject
+    let violations = report.violations.filter { $0 != subject }
+    let refutations = (report.conformance?.refutations ?? []).filter { $0 != subject }
+    var seen: Set<PropertyKind?> = []
+    let firsts = violations.filter { seen.insert($0.property).inserted }
+    let rest = firsts + refutations + violations.filter { !firsts.contains($0) }
+    let lead = subject.asList
       .map {
         ViewerFinding(leading: $0, Headline(report, context: context), marks, words.sentences)
       }
@@ -58,13 +52,14 @@ struct ViewerFinding {
   /// The story of a model checker's behavior, and the first violation of each property.
   static func all(in behavior: DrawnBehavior, _ result: CheckResult) -> [ViewerFinding] {
     let sentences = Sentences(forDiagrams: result.symbols)
-    var seen: Set<PropertyKind> = []
+    var seen: Set<PropertyKind?> = []
     var story = ViewerFinding(behavior, StoryMarks(result, behavior: behavior))
-    let refuted = result.report.conformance?.refutations.map { ReportedViolation.step($0) } ?? []
-    story.property = refuted.first { $0.position == story.marks.first { $0.part == .cause }?.position }?.rule
+    let refuted = result.report.conformance?.refutations ?? []
+    story.property =
+      refuted.first { $0.position == story.marks.first { $0.part == .cause }?.position }?.checkName
     return [story]
-      + result.report.violations.filter { seen.insert($0.kind).inserted }.map { violation in
-        var finding = ViewerFinding(.property(violation), sentences)
+      + result.report.violations.filter { seen.insert($0.property).inserted }.map { violation in
+        var finding = ViewerFinding(violation, sentences)
         let states = result.symbols.run.behaviors[violation.group]?.states ?? []
         for (i, mark) in finding.marks.enumerated() {
           finding.marks[i].number = states.first { $0.position == mark.position }?.number
@@ -89,9 +84,9 @@ struct ViewerFinding {
     states = cited.all.map(\.position)
   }
 
-  private init(_ violation: ReportedViolation, _ sentences: Sentences) {
-    name = violation.name
-    property = violation.rule
+  private init(_ violation: Finding, _ sentences: Sentences) {
+    name = violation.displayName
+    property = violation.checkName
     group = violation.group
     marks = []
     for witness in violation.witnesses {
@@ -110,19 +105,15 @@ struct ViewerFinding {
     }
     let says: RuleSentences
     details = []
-    switch violation {
-    case .property(let violation):
-      says = sentences.explanation(of: violation)
-      details = sentences.alternatives(to: violation).map { [("Values:", $0)] } ?? []
-    case .step(let refutation): says = sentences.explanation(of: refutation)
-    }
+    says = sentences.explanation(of: violation)
+    details = sentences.alternatives(to: violation).map { [("Values:", $0)] } ?? []
     headline = says.headline
     if let cause = says.cause { details.insert(("Cause:", cause), at: 0) }
     details.append(("Rule:", says.rule))
   }
 
   private init(
-    leading violation: ReportedViolation, _ report: Headline, _ cited: StoryMarks,
+    leading violation: Finding, _ report: Headline, _ cited: StoryMarks,
     _ sentences: Sentences
   ) {
     self.init(violation, sentences)

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// Keeps, in one pass, the events that the viewer shows.
 ///

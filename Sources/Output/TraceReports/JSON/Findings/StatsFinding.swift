@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// A fact as the JSON of `stats` gives it: its kind says what the other members mean.
 package struct StatsFinding: Hashable, Sendable {

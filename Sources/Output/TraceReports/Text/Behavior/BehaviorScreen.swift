@@ -131,12 +131,12 @@ struct BehaviorScreen {
   private var proofs: [TextPage] {
     // A vote and its reply prove the same violation in one state.
     var seen: Set<[String]> = []
-    let distinct = ReportedViolation.all(in: whole.report).filter {
-      seen.insert([$0.sentence(by: whole.sentences), $0.position.map(account.place) ?? ""]).inserted
+    let distinct = whole.report.distinctFindings.filter {
+      seen.insert([whole.sentences.sentence($0), account.place(of: $0.position)]).inserted
     }
     return distinct.map { violation in
       section { page in
-        write([("Violates \(violation.name):", violation.sentence(by: whole.sentences) + ".")], to: &page)
+        write([("Violates \(violation.displayName):", whole.sentences.sentence(violation) + ".")], to: &page)
         for witness in violation.witnesses {
           let place = account.place(of: witness.position)
           let line = whole.sentences.location(witness.position)
@@ -171,7 +171,7 @@ struct BehaviorScreen {
         account.violation != nil && isLong ? ["minimize", "-o", "small.ndjson"] : ["view"]
       )
       .first
-        ?? .explain(account.violation?.rule ?? ConformanceDescription.name)
+        ?? .explain(account.violation?.checkName ?? ConformanceDescription.name)
     page.next { width in
       command.lines(width: width, fileMaximum: whole.options.fileMaximum)
         + whole.treeOfEntries(width: width)

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 import TraceWording
 
 /// Describes the content of two traces, each with its own names.

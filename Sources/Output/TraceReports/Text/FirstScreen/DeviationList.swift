@@ -33,7 +33,7 @@ struct DeviationList {
       hanging: 2, maximum: 2)
   }
 
-  private func row(_ line: Refutation, _ words: DeviationSentences) -> EventRows.Row {
+  private func row(_ line: Finding, _ words: DeviationSentences) -> EventRows.Row {
     let causes = limits.findings == .max ? line.causes.map(\.position).uniqued : []
     let more = causes.isEmpty ? [] : [TextSpan("See also")] + causes.map(rows.place)
     return EventRows.Row(position: line.position, text: [TextSpan(words.sentence(line) + ".")] + more)

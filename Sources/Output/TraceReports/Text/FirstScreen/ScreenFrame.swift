@@ -143,7 +143,7 @@ struct ScreenFrame {
     if case .unusedPromise? = report.reservation, !isNative { return .explain(StatePrint.topic) }
     guard report.verdict != .violates else {
       return (isDrawable ? whole.treeOfEntries.first ?? run("view") : run("minimize", "-o", "small.ndjson"))
-        ?? .explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
+        ?? .explain(report.distinctFindings.first?.checkName ?? ConformanceDescription.name)
     }
     let warning =
       (headline.story?.warning ?? headline.cluster?.warnings.first)?.kind.name

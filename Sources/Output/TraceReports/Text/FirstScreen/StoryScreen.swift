@@ -30,7 +30,7 @@ struct StoryScreen {
     guard let story = frame.headline.story else { return [] }
     guard isViolation else { return [frame.section { $0.paragraph(story.testerFaults ?? "") }] }
     let proof = Set(
-      ReportedViolation.leading(in: frame.report, frame.diagnosis)?.witnesses.map(\.position) ?? [])
+      frame.report.leadingFinding(frame.diagnosis)?.witnesses.map(\.position) ?? [])
     let addsLines = !proof.isSuperset(of: story.steps.compactMap(\.line))
     return (addsLines ? [steps(of: story, .unlimited)] : []) + [
       frame.section { page in
@@ -134,7 +134,7 @@ struct StoryScreen {
 
   /// A story of the servers' steps does not say that clients have noticed.
   private func writeHarmToClients(in story: RunStory, to page: inout TextPage) {
-    let ofClients = frame.report.violations.filter(\.kind.isAboutClients).map(\.kind.name)
+    let ofClients = frame.report.violations.compactMap(\.property).filter(\.isAboutClients).map(\.name)
     let names = story.alsoViolated.filter(ofClients.contains)
     if !names.isEmpty { page.labelled(story.alsoViolatedLabel, names.joined(separator: ", ")) }
   }

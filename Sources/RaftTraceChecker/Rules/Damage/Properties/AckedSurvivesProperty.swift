@@ -53,7 +53,7 @@ struct AckedSurvivesProperty: FactProperty {
       let index = highest?.value.index.value ?? .zero
       if let answer = highest, let first = branch.lowest {
         findings.tested()
-        let violation = Violation(
+        let violation = Finding(
           property: .ackedSurvives, group: tree.group,
           clash: .acknowledgedWriteOverwritten(answer.server, index, by: branch.term),
           witnesses: [answer.witness(.clientAnswered(answer.value)), first.witness])

@@ -22,8 +22,8 @@ struct ElectionSafetyProperty: FactProperty {
       findings.tested(branch.leaders.count)
       guard branch.leaders.count > 1 else { continue }
       let all = branch.leaders.sorted { $0.witness.position < $1.witness.position }
-      func violation(_ rivals: [Branch.Leader]) -> Violation {
-        Violation(
+      func violation(_ rivals: [Branch.Leader]) -> Finding {
+        Finding(
           property: .electionSafety, group: tree.group,
           clash: .twoLeaders(rivals[0].server, rivals[1].server, branch.term),
           witnesses: rivals.compactMap(\.candidacy) + rivals.map(\.witness))

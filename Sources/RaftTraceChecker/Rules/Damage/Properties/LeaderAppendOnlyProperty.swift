@@ -23,7 +23,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
   /// A removal that may have happened in a later term.
   private struct Suspect {
     var term: Term
-    var violation: Violation
+    var violation: Finding
     /// Whether the server was leader, provided that no line is missing.
     var isInOffice: Bool
   }
@@ -131,15 +131,15 @@ struct LeaderAppendOnlyProperty: FactProperty {
     findings.violate(violation(from: min(last.next, index), proof, term, event, context))
   }
 
-  private func report(_ violation: Violation, _ findings: inout Findings) {
+  private func report(_ violation: Finding, _ findings: inout Findings) {
     findings.tested()
     findings.violate(violation)
   }
 
   private func violation(
     from index: LogIndex, _ proof: [Witness?], _ term: Term, _ event: TraceEvent, _ context: EventContext
-  ) -> Violation {
-    Violation(
+  ) -> Finding {
+    Finding(
       property: .leaderAppendOnly, group: event.group,
       clash: .leaderShortensLog(event.server, term, from: index),
       witnesses: ([context.state.after.office?.witness] + proof).compactMap(\.self),

@@ -113,7 +113,7 @@ struct LeaderCompletenessProperty: FactProperty {
   private static func violation(
     by leader: Branch.Leader, of term: Term, with log: ElectedLog, lacking committed: TreePaths.Committed,
     _ tree: TreePaths
-  ) -> Violation {
+  ) -> Finding {
     let commit = committed.commit
     let isShort = log.end.index.value.map { $0 < commit.index } ?? false
     // A log that is too short lacks the entry, whichever it is.
@@ -126,7 +126,7 @@ struct LeaderCompletenessProperty: FactProperty {
     }
     proof +=
       (isShort ? log.indexProof : log.termProof) + [leader.candidacy, leader.witness].compactMap(\.self)
-    return Violation(
+    return Finding(
       property: .leaderCompleteness, group: tree.group,
       clash: .leaderLacksCommitted(
         leader: leader.server, term, log.isExact ? log.end : LogEnd(index: .unknown, term: .unknown),

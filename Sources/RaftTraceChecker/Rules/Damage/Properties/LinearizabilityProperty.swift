@@ -93,7 +93,7 @@ package struct LinearizabilityProperty: FactProperty {
     let line = Witness(
       position: read.position, server: symbols.server(TraceSymbols.clientsName),
       statement: .clientAnswered(read.operation))
-    let violation = Violation(
+    let violation = Finding(
       property: .linearizability, group: partition.group, clash: .readOfUnwrittenValue, witnesses: [line])
     // A write from before the trace may still have been in a log.
     findings.doubt(violation, need: writerNeed)
@@ -117,7 +117,7 @@ package struct LinearizabilityProperty: FactProperty {
 
   private static func violation(
     _ proof: LinearizabilityProof, of partition: KeyHistories.Partition, _ symbols: TraceSymbols
-  ) -> Violation {
+  ) -> Finding {
     var proof = proof
     var effort = 0
     proof.reduce { _, size in
@@ -134,7 +134,7 @@ package struct LinearizabilityProperty: FactProperty {
         position: call.position, server: clients,
         statement: hasAnswer ? .clientAnswered(call.operation) : .clientCalled(call.operation))
     }
-    var violation = Violation(
+    var violation = Finding(
       property: .linearizability, group: partition.group,
       clash: .notLinearizable(partition.key, operations: calls.count),
       witnesses: witnesses, firstUnexplained: last?.position)

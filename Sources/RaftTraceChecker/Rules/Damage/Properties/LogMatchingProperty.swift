@@ -71,7 +71,7 @@ struct LogMatchingProperty: FactProperty {
         else { continue }
         let entry = LogPosition(term: branch.term, index: start.entry.index)
         return findings.violate(
-          Violation(
+          Finding(
             property: .logMatching, group: tree.group, clash: .predecessorsDiffer(entry, other, own),
             witnesses: proof + start.proofOfParent))
       }
@@ -120,7 +120,7 @@ struct LogMatchingProperty: FactProperty {
       if payload != earlier {
         let first = LogEntry(index: entry.index, term: entry.term, payload: .known(earlier))
         findings.violate(
-          Violation(
+          Finding(
             property: .logMatching, group: event.group, clash: .entriesDiffer(position.index, position.term),
             witnesses: [known.payloadLine.witness(of: first), line.witness(of: entry)]))
       }
@@ -138,7 +138,7 @@ struct LogMatchingProperty: FactProperty {
           predecessor: HeldEntry(
             LogEntry(index: entry.index.previous, term: .known(earlier)), line: known.predecessorLine))
         findings.violate(
-          Violation(
+          Finding(
             property: .logMatching, group: event.group,
             clash: .predecessorsDiffer(position, earlier, previous),
             witnesses: first.proofOfParent + shown.proofOfParent))

@@ -76,7 +76,7 @@ struct StateHashAgreesProperty: FactProperty {
     findings.tested()
     guard known.line.value.digest != line.value.digest else { return }
     findings.violate(
-      Violation(
+      Finding(
         property: .stateHashAgrees, group: event.group,
         clash: .stateHashesDiffer(index, known.line.value.digest, line.value.digest),
         witnesses: [known.witness(at: index), shown.witness(at: index)]))

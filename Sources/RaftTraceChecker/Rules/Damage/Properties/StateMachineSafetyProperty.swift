@@ -184,7 +184,7 @@ struct StateMachineSafetyProperty: FactProperty {
         tree.proof(of: first) + tree.proof(ofEntryAt: older.index, inLogEnding: later)
         + tree.proof(of: second)
       return findings.violate(
-        Violation(property: .stateMachineSafety, group: tree.group, clash: clash, witnesses: proof.uniqued))
+        Finding(property: .stateMachineSafety, group: tree.group, clash: clash, witnesses: proof.uniqued))
     }
   }
 
@@ -206,7 +206,7 @@ struct StateMachineSafetyProperty: FactProperty {
     }
     guard let rival else { return }
     findings.violate(
-      Violation(
+      Finding(
         property: .stateMachineSafety, group: event.group,
         clash: .differentEntriesCommitted(entry.index, rival.entry, entry),
         witnesses: rival.proof(against: entry) + now.proof(against: rival.entry)))

@@ -42,7 +42,7 @@ struct FalseMatchTests {
 
   private static func heartbeat(rpc: Int?) -> [String] { exchange(with: "a", sendsEntry: false, rpc: rpc) }
 
-  private func refutations(_ lines: [String], declaring key: String? = nil) throws -> [Refutation] {
+  private func refutations(_ lines: [String], declaring key: String? = nil) throws -> [Finding] {
     try check(lines, declaring: key).conformance?.refutations ?? []
   }
 
@@ -60,7 +60,7 @@ struct FalseMatchTests {
     let found = try refutations(lines)
     let response = try #require(lines.firstIndex { $0.hasPrefix(#"{"server":"a","event":"messageSent""#) })
     let commit = try #require(lines.firstIndex(of: Self.commit[0]))
-    #expect(found.map(\.firstRule) == [.acknowledgesOnlyVerified], sourceLocation: sourceLocation)
+    #expect(found.map(\.rule) == [.acknowledgesOnlyVerified], sourceLocation: sourceLocation)
     #expect(found.map { Int($0.position.line) } == [response + 1], sourceLocation: sourceLocation)
     #expect(
       found.map { $0.causes.last.map { Int($0.position.line) } } == [commit + 1],
@@ -134,7 +134,7 @@ struct FalseMatchTests {
 
   @Test func `A false match is found among many that no commit needs`() throws {
     let found = try refutations(Self.longTerm(of: 40, committingEarly: 20))
-    #expect(found.map(\.firstRule) == [.acknowledgesOnlyVerified])
+    #expect(found.map(\.rule) == [.acknowledgesOnlyVerified])
     #expect(try check(Self.longTerm(of: 40, committingEarly: nil)).verdict == .conforms)
   }
 
@@ -154,7 +154,7 @@ struct FalseMatchTests {
 
   @Test func `A follower that is declared to report its last index is not blamed`() throws {
     let lines = Self.beginning + Self.creation + Self.heartbeat(rpc: 1) + Self.commit
-    let rules = try refutations(lines, declaring: "acknowledgesLastIndex").map(\.firstRule)
+    let rules = try refutations(lines, declaring: "acknowledgesLastIndex").map(\.rule)
     #expect(!rules.contains(.acknowledgesOnlyVerified))
   }
 }

@@ -32,7 +32,7 @@ struct NativeTraceTests {
     let report = try check(Self.leader, first, commit, change(#""a","b","c","d","e""#, at: 3))
     #expect(report.conformance?.departures.isEmpty == true)
     let wrong = try check(Self.leader, first, commit, change(#""a","b","e""#, at: 3))
-    #expect(wrong.conformance?.refutations.first?.nearMisses.first?.rule == .changeIsOneStep)
+    #expect(wrong.conformance?.refutations.first?.rule == .changeIsOneStep)
   }
 
   @Test("Lines that show nothing and change nothing preserve the known state")
@@ -44,7 +44,7 @@ struct NativeTraceTests {
       #"{"event":"entriesAppended","server":"a","entries":[{"index":1,"term":2}],"after":{"currentTerm":2,"role":"leader","lastLogIndex":1}}"#,
       #"{"event":"crash","server":"a"}"#,
       #"{"event":"start","server":"a","after":{"currentTerm":2,"lastLogIndex":0,"snapshotIndex":0}}"#)
-    #expect(report.conformance?.refutations.first?.nearMisses.first?.rule == .restartKeepsLog)
+    #expect(report.conformance?.refutations.first?.rule == .restartKeepsLog)
   }
 
   @Test("An answer to a client need not repeat what was asked")

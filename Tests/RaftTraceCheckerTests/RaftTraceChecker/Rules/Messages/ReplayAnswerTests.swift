@@ -12,7 +12,7 @@ struct ReplayAnswerTests {
   private func unmet(_ lines: [String]) throws -> [Rule] {
     let text = ([Self.header] + lines).joined(separator: "\n") + "\n"
     let trace = try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "t.ndjson")])
-    return trace.check().conformance?.refutations.compactMap(\.nearMisses.first?.rule) ?? []
+    return trace.check().conformance?.refutations.compactMap(\.rule) ?? []
   }
 
   private func start(_ server: String, term: Int, vote: String = "null", last: Int = 0) -> String {

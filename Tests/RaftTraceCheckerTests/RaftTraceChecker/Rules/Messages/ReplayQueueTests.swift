@@ -11,7 +11,7 @@ struct ReplayQueueTests {
       + #""divergences":[\#(divergences)]}}"#
     let text = ([header] + lines).joined(separator: "\n") + "\n"
     let trace = try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "t.ndjson")])
-    return trace.check().conformance?.departures.compactMap(\.nearMisses.first?.rule) ?? []
+    return trace.check().conformance?.departures.compactMap(\.rule) ?? []
   }
 
   private func request(_ event: String, from: String, to: String, term: Int) -> String {

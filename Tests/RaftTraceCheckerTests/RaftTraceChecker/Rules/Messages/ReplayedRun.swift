@@ -26,7 +26,7 @@ struct ReplayedRun {
     return checker.finish().conformance
   }
 
-  func factViolations() -> [Violation] {
+  func factViolations() -> [Finding] {
     var checker = TraceChecker(symbols: symbols, layers: [.facts])
     for event in events {
       checker.consider(event, dialect: dialect, input: hasInputs ? Int(event.server.rawValue) : 0)

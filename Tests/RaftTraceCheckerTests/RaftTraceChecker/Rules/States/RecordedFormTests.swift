@@ -61,7 +61,7 @@ struct RecordedFormTests {
       isComplete: !deciding.isDisjoint(with: .completeness), isOrdered: deciding.contains(.order),
       voters: deciding.contains(.voters) ? "a,b,c" : nil)
     let step = try #require(proven.report.leadingRefutation)
-    #expect(step.firstRule == fault.rule)
+    #expect(step.rule == fault.rule)
     #expect(run.wrongLines.contains(proven.symbols.describe(step.position)))
   }
 

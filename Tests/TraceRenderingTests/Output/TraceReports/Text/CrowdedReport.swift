@@ -37,7 +37,7 @@ struct CrowdedReport {
     for _ in 0..<20 {
       let witnesses = lines(1 + number(below: 6))
       fixture.violations.append(
-        Violation(property: name, group: TraceSymbols.defaultGroup, clash: clash, witnesses: witnesses))
+        Finding(property: name, group: TraceSymbols.defaultGroup, clash: clash, witnesses: witnesses))
     }
   }
 
@@ -51,15 +51,14 @@ struct CrowdedReport {
     fixture.conformance = result
   }
 
-  private mutating func refutation() -> Refutation {
+  private mutating func refutation() -> Finding {
     let shown = lines(1)[0]
     let requirements: [Rule] = [.followerCommitBound, .voteIsKept]
     let nearest = NearMiss(
       of: Rule.installKeepsWhatFollows, expected: .index(LogIndex(1 << 40)),
       found: .index(LogIndex(6)))
-    return Refutation(
-      group: TraceSymbols.defaultGroup, server: shown.server, position: shown.position,
-      shown: shown.statement,
+    return Finding(
+      group: TraceSymbols.defaultGroup, step: shown,
       nearMisses: [nearest]
         + requirements.map {
           NearMiss(of: $0, expected: .servers(servers), found: .server(servers[1]))

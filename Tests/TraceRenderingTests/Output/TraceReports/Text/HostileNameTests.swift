@@ -21,7 +21,7 @@ struct HostileNameTests {
     fixture.groups = 2
     fixture.read(name)
     fixture.violations.append(
-      Violation(
+      Finding(
         property: .electionSafety, group: fixture.symbols.group(name),
         clash: .twoLeaders(server, fixture.symbols.server("n1"), Term(5)),
         witnesses: [fixture.witness(name, 1, name, .becameLeader(Term(5)))]))

@@ -18,8 +18,8 @@ extension ReportFixture {
     return fixture
   }
 
-  private var twoLeaders: Violation {
-    Violation(
+  private var twoLeaders: Finding {
+    Finding(
       property: .electionSafety, group: TraceSymbols.defaultGroup,
       clash: .twoLeaders(symbols.server("n1"), symbols.server("n3"), Term(1)),
       witnesses: [
@@ -28,14 +28,14 @@ extension ReportFixture {
       ])
   }
 
-  private var secondVote: Refutation {
+  private var secondVote: Finding {
     let n1 = symbols.server("n1")
     let n2 = symbols.server("n2")
     let n3 = symbols.server("n3")
     let request = Message(
       source: n3, destination: .known(n2), term: .known(Term(1)),
       body: .requestVoteRequest(RequestVoteRequest(lastLogIndex: .known(.zero), lastLogTerm: .known(.zero))))
-    return Refutation(
+    return Finding(
       group: TraceSymbols.defaultGroup, server: n2, position: at("all.ndjson", 26),
       shown: .votedForIs(n3, .known(Term(1))),
       nearMisses: [

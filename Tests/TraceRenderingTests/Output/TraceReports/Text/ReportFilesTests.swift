@@ -73,7 +73,7 @@ struct ReportFilesTests {
     fixture.violated(.electionSafety, 1, of: 2)
     let servers = fixture.symbols.servers
     fixture.violations = [
-      Violation(
+      Finding(
         property: .electionSafety, group: TraceSymbols.defaultGroup,
         clash: .twoLeaders(servers[0], servers[1], Term(3)),
         witnesses: servers.enumerated().map { i, server in
@@ -141,7 +141,7 @@ struct ReportFilesTests {
     fixture.violated(.electionSafety, 1, of: 2)
     let servers = fixture.symbols.servers
     fixture.violations = [
-      Violation(
+      Finding(
         property: .electionSafety, group: TraceSymbols.defaultGroup,
         clash: .twoLeaders(servers[0], servers[1], Term(3)),
         witnesses: (1...count).map { fixture.witness("n2.log", $0, "n2", .becameLeader(Term(3))) })

@@ -7,7 +7,7 @@ struct ReportFixture {
   let symbols = TraceSymbols()
   var inputs: [ReportContext.Input] = []
   var properties: [PropertyResult] = []
-  var violations: [Violation] = []
+  var violations: [Finding] = []
   var events = 18_204
   var groups = 1
   var verdict = Verdict.conforms
@@ -106,7 +106,7 @@ extension ReportFixture {
     recovered.currentTerm = .known(Term(4))
     recovered.votedFor = .known(nil)
     fixture.violations = [
-      Violation(
+      Finding(
         property: .electionSafety, group: TraceSymbols.defaultGroup, clash: .twoLeaders(n1, n3, Term(4)),
         witnesses: [
           fixture.witness("n2.log", 118, "n2", .voted(candidate: n1, Term(4))),

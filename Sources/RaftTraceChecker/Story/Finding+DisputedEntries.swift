@@ -1,41 +1,9 @@
-/// What the finding of a story is about.
-extension ViolationStory.Subject {
-  package var refutation: Refutation? {
-    if case .refutation(let refutation) = self { refutation } else { nil }
-  }
-  package var violation: Violation? { if case .violation(let violation) = self { violation } else { nil } }
-
-  var group: GroupID {
-    switch self {
-    case .violation(let violation): violation.group
-    case .refutation(let refutation): refutation.group
-    }
-  }
-
-  package var proof: [Witness] {
-    switch self {
-    case .violation(let violation): violation.witnesses
-    case .refutation(let refutation): refutation.causes + [refutation.witness]
-    }
-  }
-
-  var isAboutLeadersCommit: Bool {
-    [.commitNeedsQuorum, .commitNeedsCurrentTerm].contains(refutation?.nearMisses.first?.rule)
-      || [.commitQuorum, .commitCurrentTerm].contains(violation?.kind)
-  }
+extension Finding {
+  var isAboutLeadersCommit: Bool { [.commitNeedsQuorum, .commitNeedsCurrentTerm].contains(rule) }
 
   /// The entries that the broken rule compares.
   var disputedEntries: [LogEntry] {
-    switch self {
-    case .violation(let violation): violation.clash.disputedEntries
-    case .refutation(let refutation): refutation.disputedEntries
-    }
-  }
-}
-
-extension Refutation {
-  fileprivate var disputedEntries: [LogEntry] {
-    guard let miss = nearMisses.first else { return [] }
+    guard let miss = nearMisses.first else { return clash.disputedEntries }
     switch (miss.rule, miss.expected, miss.found) {
     case (.commitNeedsCurrentTerm, _, .term(let term)?):
       return shown.commitIndex.asList.map { LogEntry(index: $0, term: .known(term)) }
