@@ -103,7 +103,7 @@ def expect_early_commit(result, folder):
     """Returns the report as one line."""
     text = " ".join(result.stdout.split())
     assert result.returncode == 1, result.stdout + result.stderr
-    assert text.startswith("VIOLATES Raft – server 1 committed an entry that no quorum had stored"), text
+    assert text.startswith("VIOLATES CommitQuorum – server 1 committed an entry that no quorum had stored"), text
     lines = (folder / "run.log").read_text().splitlines()
     [wrong] = [number for number, line in enumerate(lines, 1) if "commit=1" in line and "wanted" in line]
     assert re.findall(r"^> run\.log:(\d+)", result.stdout, re.MULTILINE) == [str(wrong)], result.stdout

@@ -16,9 +16,9 @@ each_language = pytest.mark.parametrize("language", LANGUAGES)
 
 # The headline, and the function of the wrong step.
 BUGS = {
-    "wrong-vote": ("b voted for a candidate with a less up-to-date log", "vote"),
-    "lost-vote": ("b forgot its vote when it restarted", "start"),
-    "no-quorum": ("a committed an entry that no quorum had stored", "commit"),
+    "wrong-vote": ("LeaderCompleteness – b voted for a candidate with a less up-to-date log", "vote"),
+    "lost-vote": ("ElectionSafety – b forgot its vote when it restarted", "start"),
+    "no-quorum": ("LeaderCompleteness – a committed an entry that no quorum had stored", "commit"),
 }
 CORRECT = ["correct", "odd-text"]
 PLACE = r"(?: at)? \S*?([sS]erver\.\w+):(\d+)(?:-(\d+))? (\w+)"
@@ -178,7 +178,7 @@ def report(folder):
 def test_a_report_names_the_faulty_function(recording, language, bug):
     text = report(recording(language, bug))
     headline, faulty = BUGS[bug]
-    assert f"VIOLATES Raft – {headline}" in text
+    assert f"VIOLATES {headline}" in text
     wrong_step = text.split("> run.ndjson:")[1].split("run.ndjson:")[0]
     assert [name for _, _, name in places(wrong_step)] == [faulty], text
     for place in places(text):

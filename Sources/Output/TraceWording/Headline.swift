@@ -8,7 +8,7 @@ import TraceFormat
 package struct Headline {
   /// The report's first word.
   package let word: String
-  /// The violated property, or "Raft"; nil if nothing is violated.
+  /// The damaged property, or else the broken rule; nil if nothing is violated.
   package private(set) var name: String?
   /// The text after the dash of the first line, without a full stop.
   package private(set) var clause = ""
@@ -69,8 +69,7 @@ package struct Headline {
   private mutating func describeViolation(
     in report: CheckReport, _ diagnosis: Diagnosis, _ account: ClusterAccount?
   ) {
-    let violation = behavior?.violation ?? report.leadingFinding(diagnosis)
-    name = violation?.displayName ?? "Raft"
+    name = behavior?.name ?? diagnosis.story.map(report.name) ?? report.distinctFindings.first?.displayName
     tone = .violated
     clause = behavior?.headline ?? story?.headline ?? ""
     if account?.endangering != nil || diagnosis.isViolationContained {

@@ -47,8 +47,11 @@ package enum Clash: Hashable, Sendable {
 }
 
 extension Clash {
-  /// The name of the case, which `minimize` reports and `explain` accepts.
-  package var name: String { Mirror(reflecting: self).children.first?.label ?? "\(self)" }
+  /// The name of the case or of the closest rule, which `minimize` reports and `explain` accepts.
+  package var name: String {
+    if case .brokenRules(let misses) = self, let closest = misses.first { return closest.rule.name }
+    return Mirror(reflecting: self).children.first?.label ?? "\(self)"
+  }
 
   /// Whether it relies on two names that turned out to denote one server.
   package func isVoid(_ symbols: TraceSymbols) -> Bool {

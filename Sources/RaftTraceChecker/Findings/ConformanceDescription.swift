@@ -1,7 +1,7 @@
 /// The description of the replay in `raft-trace explain`.
 package enum ConformanceDescription {
-  /// The name in the headline `VIOLATES Raft`, which `--only` and `explain` also accept.
-  package static let headlineName = "Raft"
+  /// Another name of the layer, which `--only` and `explain` accept.
+  package static let otherName = "Raft"
   /// The name of the layer in reports, and as the argument of `--only` and `explain`.
   package static let name = "Conformance"
   /// As `PropertyDescription.sentence`.

@@ -52,6 +52,9 @@ public struct Finding: Hashable, Sendable {
   /// The name of the property, or else of the rule, as `--only`, `--allow` and `explain` accept it.
   public var name: String { property?.name ?? rule?.name ?? ConformanceDescription.name }
 
+  /// The same name as text reports print it.
+  package var displayName: String { Rule.displayName(for: name) }
+
   // MARK: - Lines
 
   /// The refuted line, or the one that completes the proof of a violation.
@@ -86,6 +89,9 @@ public struct Finding: Hashable, Sendable {
   package var rules: [Rule] { property?.rules ?? nearMisses.map(\.rule) }
 
   package var rule: Rule? { property?.rule ?? nearMisses.first?.rule }
+
+  /// Whether it is what a wrong step leads to.
+  var isHarm: Bool { property?.isSymptom == true || Damage(property) != nil }
 
   /// Whether correct steps can lead to it after a wrong one.
   ///

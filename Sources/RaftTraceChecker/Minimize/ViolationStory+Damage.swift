@@ -24,8 +24,3 @@ extension ViolationTarget {
     self = target
   }
 }
-
-extension Finding {
-  /// Whether it is what a wrong step leads to.
-  var isHarm: Bool { property?.isSymptom == true || Damage(property) != nil }
-}

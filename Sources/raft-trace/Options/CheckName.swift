@@ -30,7 +30,7 @@ enum CheckName {
   /// Looks up a name, ignoring case; nil if it is unknown.
   static func named(_ name: String) -> CheckName? {
     let wanted = name.lowercased()
-    let replayNames = [ConformanceDescription.name, ConformanceDescription.headlineName]
+    let replayNames = [ConformanceDescription.name, ConformanceDescription.otherName]
     if replayNames.contains(where: { $0.lowercased() == wanted }) { return .conformance }
     return PropertyKind.all.first { $0.name.lowercased() == wanted }.map { .property($0) }
   }

@@ -39,7 +39,8 @@ struct SampleTests {
     let file = try ExternalFolder.traces.path("etcd-raft-faulty/\(name).mut.ndjson")
     let outcome = try Sandbox().run("raft-trace check '\(file)'")
     #expect(outcome.status == 1)
-    #expect(outcome.output.hasPrefix("VIOLATES Raft – ") && !outcome.output.contains("no step of Raft"))
+    #expect(outcome.output.hasPrefix("VIOLATES ") && outcome.output.contains("\nRule: "))
+    #expect(!outcome.output.contains("no step of Raft"))
     Self.expectOneScreen(outcome.output, longPlace: file)
   }
 

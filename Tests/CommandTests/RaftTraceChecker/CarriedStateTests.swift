@@ -31,7 +31,7 @@ struct CarriedStateTests {
   @Test func aVoteThatTheLogsContradictIsSuspectedAsWrittenAndProvenIfComplete() throws {
     let fault = "c voted for a candidate with a less up-to-date log"
     #expect(try report("vote-longer-older").hasPrefix("INCONCLUSIVE – c probably voted for"))
-    #expect(try report("vote-longer-older", "--complete").hasPrefix("VIOLATES Raft – \(fault)"))
+    #expect(try report("vote-longer-older", "--complete").hasPrefix("VIOLATES VoteUpToDate – \(fault)"))
     #expect(try !report("vote-longer-older", "--dialect isComplete=false").contains("voted for"))
   }
 

@@ -39,7 +39,8 @@ struct FaultTests {
   func eitherRuleAllowsAFollowerToObeyADeposedLeader(rule: String) throws {
     // The step also stores an entry in a term without a leader.
     let rest = try run("check --every-step --allow \(rule) *", in: "deposed-leader-is-obeyed")
-    #expect(rest.hasPrefix("VIOLATES Raft – c changed its log in a term without a leader"), "\(rest)")
+    #expect(
+      rest.hasPrefix("VIOLATES onlyLeaderAppends – c changed its log in a term without a leader"), "\(rest)")
     let both = try run(
       "check --every-step --allow \(rule),onlyLeaderAppends *", in: "deposed-leader-is-obeyed")
     #expect(both.hasPrefix("CONFORMS"), "\(both)")
@@ -47,7 +48,7 @@ struct FaultTests {
 
   @Test func aVoteThatIsLostWithItsTermIsALostTerm() throws {
     let report = try run("check *", in: "lost-term-is-called-another-vote")
-    #expect(report.hasPrefix("VIOLATES Raft – n2 forgot its term when it restarted"), "\(report)")
+    #expect(report.hasPrefix("VIOLATES restartKeepsTerm – n2 forgot its term when it restarted"), "\(report)")
     #expect(report.contains(" > run.ndjson:16 "), "\(report)")
   }
 

@@ -72,10 +72,11 @@ private final class Watch {
       return ([violation.name] + places).joined(separator: " ")
     }
     return switch finding {
+    case .violation(let step) where step.isRefutation: "refuted: \(step.position.line)"
     case .violation(let violation), .confirmation(let violation): words(violation)
     case .suspicion(let violation, let excuse): "unless \(excuse): \(violation.name)"
     case .withdrawal(let violation): "withdrawn: \(violation.name)"
-    case .refutation(let refutation): "refuted: \(refutation.position.line)"
+
     case .warning(let warning): "warning: \(warning.kind.name)"
     case .leader(let index, let group):
       "leader: \(result.symbols.displayName(group.history.leaderships[index].leader))"

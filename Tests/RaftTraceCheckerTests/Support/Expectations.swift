@@ -56,12 +56,12 @@ func expectNotObservable(
 extension CheckReport {
   /// The violated properties and the rules that the replay found broken, each with its lines.
   var alarms: [String] {
-    violations.map { "\($0.kind) at \($0.witnesses.map(\.position.line))" }
+    violations.map { "\($0.name) at \($0.witnesses.map(\.position.line))" }
       + (conformance?.refutations ?? []).map { "\($0.nearMisses.map(\.rule.name)) at \($0.position.line)" }
   }
 
   /// The lines that witness the violations of a property, as `file:line`.
   func witnesses(of name: PropertyKind, _ symbols: TraceSymbols) -> [String] {
-    violations.filter { $0.kind == name }.flatMap(\.witnesses).map { symbols.describe($0.position) }
+    violations.filter { $0.property == name }.flatMap(\.witnesses).map { symbols.describe($0.position) }
   }
 }

@@ -47,7 +47,7 @@ struct VerdictFixture {
 extension CheckReport {
   /// The lines that witness the first violation of a property.
   func witnessLines(of name: PropertyKind) -> [UInt32]? {
-    violations.first { $0.kind == name }?.witnesses.map(\.position.line)
+    violations.first { $0.property == name }?.witnesses.map(\.position.line)
   }
 
   /// The requirements that failed at the first line that the replay rejects.

@@ -68,7 +68,7 @@ extension KillMatrix {
     if let refutation = report.leadingRefutation, let rule = refutation.rule {
       return (rule.name, refutation.position)
     }
-    return report.violations.first.map { ($0.kind.name, $0.firstUnexplained) }
+    return report.violations.first.map { ($0.name, $0.firstUnexplained) }
   }
 
   /// The two longest runs in turn, each followed by random steps.

@@ -32,7 +32,7 @@ package struct MinimizationText {
 
   /// What is wrong in a model's counterexample, with every step that remains.
   private func story(_ account: BehaviorAccount) -> [TextPage] {
-    let name = account.violation?.displayName ?? minimization.target.displayName
+    let name = account.name ?? minimization.target.displayName
     let heading = [
       TextSpan("VIOLATES", .violated), TextSpan(name, .heading), TextSpan("– \(account.headline)"),
     ]

@@ -36,7 +36,7 @@ extension ReportText {
   private func write(_ refutation: Finding, to page: inout TextPage) {
     page.flow(
       [
-        report.violationWord, TextSpan("Raft", .heading),
+        report.violationWord, TextSpan(refutation.displayName, .heading),
         TextSpan("– " + report.qualified(sentences.fault(refutation))),
       ], hanging: 4)
     page.flow([.location(sentences.location(refutation.position)), shown(refutation)], indent: 2, hanging: 4)

@@ -38,7 +38,7 @@ package struct DrawnBehavior: Sendable {
       group ?? account.group, account: isReported ? account : nil,
       result.symbols)
     guard isReported else { return }
-    violatedRule = result.verdict == .violates ? account.violation?.displayName ?? "Raft" : nil
+    violatedRule = result.verdict == .violates ? account.name : nil
     headline = account.title ?? account.headline
     wrongState = account.wrongStep?.state
     isTitledByFailure = account.title != nil

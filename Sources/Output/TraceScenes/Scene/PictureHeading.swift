@@ -117,8 +117,8 @@ package struct PictureHeading: Sendable {
     sentence = account.title == nil ? account.words.statedFailure : account.assessment
     let reason = account.words.reason.flatMap { [$0.label, $0.text] }.filter { !$0.isEmpty }
     remarks = (reason.isEmpty ? [] : [reason.joined(separator: " ")]) + account.caveats + account.hedge.asList
-    if verdict == .violates {
-      name = "Violates \(account.violation?.displayName ?? "Raft"): \(account.headline)"
+    if verdict == .violates, let violated = account.name {
+      name = "Violates \(violated): \(account.headline)"
     }
   }
 }

@@ -11,8 +11,10 @@ package struct StoryMarks: Sendable {
   /// In characters.
   private static let quotationMaximum = 140
 
-  /// The violated property, or "Raft" for an event that no step explains; nil if nothing is violated.
+  /// The damaged property, or else the broken rule; nil if nothing is violated.
   package private(set) var property: String?
+  /// Whether the report is about a step that no rule of Raft explains.
+  private(set) var isAboutRefutation = false
   /// Whether the property is violated only if a guess is right.
   let isSuspected: Bool
   /// Nil if nothing was guessed, or if the verdict's reason says so.
@@ -68,7 +70,9 @@ package struct StoryMarks: Sendable {
       inconclusiveReason.map { "Inconclusive: \($0)" } ?? String(report.clause.asSentence.dropLast())
     property = report.name
     headline = report.name == nil && report.finding == nil ? outcome : report.title
-    if isSuspected { property = result.report.leadingFinding(result.diagnosis)?.displayName }
+    if isSuspected { property = result.diagnosis.story.map(result.report.name) }
+    isAboutRefutation =
+      property != nil && result.report.leadingFinding(result.diagnosis)?.isRefutation == true
     findings =
       (report.story?.rule).asList
       + (report.story?.alsoViolated ?? []).map { "\(result.report.alsoViolatedLabel) \($0)." }

@@ -14,7 +14,7 @@ package struct ViolationSummary: Hashable, Sendable {
     package var isDrawn: Bool
   }
 
-  /// The property's name as `explain` accepts it, or "Raft" for a non-conforming line.
+  /// The name of the property or the rule, as `explain` accepts it.
   package var property: String
   /// Which two facts cannot both hold, or why no step explains the line.
   package var clash: String

@@ -27,7 +27,7 @@ package struct SequenceWords {
     labels = EventLabels(Sentences(forDiagrams: symbols))
     chosenFields = selection.fields
     infersRequests = selection.infersRequests
-    usualFields.replyTerm = selection.marks?.property == "Raft"
+    usualFields.replyTerm = selection.marks?.isAboutRefutation == true
     usualFields.logEnd =
       !(selection.marks?.logIndices.isEmpty ?? true)
       || selection.behavior?.story?.outcome?.violation.clash.index != nil

@@ -205,15 +205,19 @@ package struct BehaviorAccount {
       let clash = isBrief ? "" : ": " + words.sentences.explanation(of: result.violation).headline
       findings.append(("Result:", "State \(result.state) violates \(result.violation.name)\(clash)."))
     }
-    let named = [violation?.displayName, wrongStep.kind, result?.violation.name]
-    let violated = report.violations.filter { $0.group == group }.map(\.name).uniqued
-    let others = violated.filter { !named.contains($0) }
+    let named = [name, wrongStep.kind, result?.violation.name]
+    let violated = report.violations.filter { $0.group == group }
+    // The line with the rule already states the property that repeats it.
+    let worthNaming = violated.filter { !isBrief || $0.rule == nil || $0.rule != wrongStep.rule }
+    let others = worthNaming.map(\.name).uniqued.filter { !named.contains($0) }
     if !others.isEmpty {
-      let namesProperty = result != nil || violation?.isRefutation != true
-      findings.append((namesProperty ? "Also violated:" : "Violated:", others.joined(separator: ", ")))
+      findings.append(("Also violated:", others.joined(separator: ", ")))
     }
     return words.reason + findings
   }
+
+  /// The name after VIOLATES; nil if nothing is violated.
+  package var name: String? { violation.map { report.name(of: $0, damage: story.outcome?.violation) } }
 
   /// The damage, unless the sentence about the wrong step already states it.
   private func result(of step: BehaviorStory.WrongStep) -> (state: Int, violation: Finding)? {

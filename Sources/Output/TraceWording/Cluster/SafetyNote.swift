@@ -22,7 +22,7 @@ package struct SafetyNote {
         "Safety is undecided: \(headline.clause). For the reasons, run raft-trace check on the same files."
       return
     }
-    let name = headline.name ?? "Raft"
+    let name = headline.name ?? "Safety"
     let finding = headline.clause.isEmpty ? "" : ": \(headline.clause)"
     text = "\(name) is violated\(finding). For the proof, run raft-trace check on the same files."
   }

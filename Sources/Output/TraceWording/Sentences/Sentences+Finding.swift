@@ -25,9 +25,6 @@ extension Finding {
   /// The property or the layer under which JSON, SARIF and JUnit list it.
   package var checkName: String { property?.name ?? ConformanceDescription.name }
 
-  /// The property's name, or "Raft" for a refutation.
-  package var displayName: String { property?.name ?? ConformanceDescription.headlineName }
-
   /// Whether a violation means lost or conflicting entries, which the tree of entries shows best.
   package var isAboutBranches: Bool {
     [.logMatching, .leaderCompleteness, .stateMachineSafety, .committedNeverOverwritten].contains(property)

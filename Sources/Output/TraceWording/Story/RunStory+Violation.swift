@@ -16,8 +16,11 @@ extension RunStory {
     func place(_ violation: Finding) -> Int {
       story.damage.firstIndex { $0.clash == violation.clash } ?? -1
     }
-    alsoViolated = (story.consequences.sorted { place($0) < place($1) } + story.others).map {
-      $0.name + ($0.group == story.group ? "" : group($0.group))
+    let own = story.subject.isRefutation ? [] : [story.subject]
+    let violated = own + story.consequences.sorted { place($0) < place($1) } + story.others
+    let name = report.name(of: story)
+    alsoViolated = violated.map { $0.name + ($0.group == story.group ? "" : group($0.group)) }.filter {
+      $0 != name
     }
     // While the cause is open, a suspended guarantee may be it. Availability is left to the details.
     let isLoss = if case .lostState = story.cause { true } else { false }

@@ -59,9 +59,9 @@ struct RuleNameTests {
     #expect(outcome.output.hasPrefix("VIOLATES CommitQuorum – "), "\(outcome)")
   }
 
-  @Test("--only takes the name in the headline")
-  func headline() throws {
-    #expect(try run("check --only Raft").output.hasPrefix("VIOLATES Raft – "))
+  @Test("--only Raft selects the replay, and the headline names its broken rule")
+  func replay() throws {
+    #expect(try run("check --only Raft").output.hasPrefix("VIOLATES CommitQuorum – "))
   }
 
   @Test("--only says how to check a rule that has no property")

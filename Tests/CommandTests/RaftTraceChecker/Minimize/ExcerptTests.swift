@@ -73,6 +73,6 @@ struct ExcerptTests {
     let text = report.replacing(/\s+/, with: " ")
     #expect(text.contains("Given n3 is a follower in term 1. It has voted for n1."))
     #expect(text.contains("When it restarts (trace.ndjson:11)"))
-    #expect(text.contains("VIOLATES Raft – n3 forgot its vote when it restarted"))
+    #expect(text.contains("VIOLATES ElectionSafety – n3 forgot its vote when it restarted"))
   }
 }

@@ -28,7 +28,7 @@ struct RecordedSuiteTests {
   func worstFirst(_ command: String) throws {
     let outcome = try failing().run(command)
     #expect(outcome.status == 1 && outcome.errors.isEmpty, "\(outcome)")
-    #expect(outcome.output.hasPrefix("VIOLATES Raft – b voted twice"), "\(outcome)")
+    #expect(outcome.output.hasPrefix("VIOLATES ElectionSafety – b voted twice"), "\(outcome)")
     #expect(outcome.output.contains("raft.go:30 RequestVote"))
     #expect(outcome.output.contains(/4 runs in .*: 2 violate Raft, 2\s+conform/), "\(outcome)")
     #expect(outcome.output.contains("more/TestC/x"))

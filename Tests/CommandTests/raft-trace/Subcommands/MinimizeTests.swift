@@ -59,9 +59,9 @@ struct MinimizeTests {
     let sandbox = try Sandbox()
     let piped = try sandbox.run("raft-trace minimize \(Self.trace)")
     #expect(piped.output.hasPrefix(#"{"format":"raft-trace""#))
-    #expect(piped.errors.contains("VIOLATES Raft – n3 forgot its vote"))
+    #expect(piped.errors.contains("VIOLATES ElectionSafety – n3 forgot its vote"))
     let written = try sandbox.run("raft-trace minimize \(Self.trace) -o small.ndjson")
-    #expect(written.output.contains("VIOLATES Raft – n3 forgot its vote"))
+    #expect(written.output.contains("VIOLATES ElectionSafety – n3 forgot its vote"))
     #expect(!written.errors.contains("VIOLATES"))
   }
 

@@ -51,7 +51,7 @@ struct LogSourceTests {
       """
     let report = try check([("all.log", log)])
     #expect(report.servers.count == 1)
-    #expect(report.violations.map(\.kind) == [.termMonotonic])
+    #expect(report.violations.compactMap(\.property) == [.termMonotonic])
   }
 
   @Test("An election win that names no server, pasted after a follower's lines, makes no second leader")

@@ -39,7 +39,7 @@ struct RealClusterVerdictTests {
       let symbols = TraceSymbols()
       let report = try check(order, symbols: symbols)
       #expect(report.verdict == .violates)
-      let violation = try #require(report.violations.first { $0.kind == .electionSafety })
+      let violation = try #require(report.violations.first { $0.property == .electionSafety })
       let lines = violation.witnesses.map { symbols.describe($0.position).split(separator: "/").last }
       #expect(Set(lines) == ["n3.log.gz:82", "n2.log.gz:731"])
     }
@@ -77,7 +77,7 @@ struct RealClusterVerdictTests {
     for order in [files, files.reversed()] {
       let symbols = TraceSymbols()
       let report = try check(order, symbols: symbols)
-      let violation = try #require(report.violations.first { $0.kind == .electionSafety })
+      let violation = try #require(report.violations.first { $0.property == .electionSafety })
       let lines = violation.witnesses.map { symbols.describe($0.position).split(separator: "/").last }
       #expect(Set(lines) == ["n3.log.gz:20", "n1.log.gz:30"])
     }

@@ -28,7 +28,7 @@ struct FizzBeeVerdictTests {
       let report = try TestTrace(paths: [path]).check()
       let further = file == "console.txt" ? [] : Self.provenByCalls[run] ?? []
       #expect(
-        Set(report.violations.map(\.kind.name)).sorted() == (expected + further).sorted(), "\(run)/\(file)")
+        Set(report.violations.map(\.name)).sorted() == (expected + further).sorted(), "\(run)/\(file)")
       if expected.isEmpty { expectNoAlarm(report, "\(run)/\(file)") }
     }
   }

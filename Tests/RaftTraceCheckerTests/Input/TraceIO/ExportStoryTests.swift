@@ -25,7 +25,7 @@ import TraceFormat
       defer { withExtendedLifetime(folder) {} }
       let story = try #require(TraceChecker.check(paths: [folder.path]).diagnosis.story)
       return story.steps.map { "\($0.part) \(rows[Int($0.position.line) - 2].prefix(13))" }
-        + story.consequences.map(\.kind.name)
+        + story.consequences.map(\.name)
     }
     let rows = Self.rows(kind)
     #expect(try story(rows.reversed()) == story(rows))

@@ -164,7 +164,7 @@ struct FaithfulnessTests {
   ) {
     func names(_ report: CheckReport) -> Set<String> {
       let requirements = (report.conformance?.departures ?? []).flatMap(\.nearMisses).map(\.rule)
-      return Set(report.violations.map(\.kind.name) + requirements.map(\.rawValue))
+      return Set(report.violations.map(\.name) + requirements.map(\.rawValue))
     }
     let report = minimization.result.check(symbols: symbols)
     #expect(minimization.target.isShown(by: report), sourceLocation: location)

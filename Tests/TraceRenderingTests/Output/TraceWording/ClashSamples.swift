@@ -159,6 +159,7 @@ struct ClashSample: Sendable {
     Self(
       .notLinearizable(nil, operations: 3),
       "no order of 3 operations explains the results that the clients received"),
+    Self(.brokenRules([NearMiss(of: .commitDoesNotFall)]), "a server lowered its commit index"),
   ]
 }
 
@@ -171,7 +172,7 @@ enum ClashKind: CaseIterable {
     appliedOutOfOrder, stateHashesDiffer, acknowledgedBehindOther, committedBeyondVerified,
     electedWithoutQuorum,
     committedWithoutQuorum, durableTermLost, durableEntriesLost, acknowledgedWriteLost,
-    acknowledgedWriteOverwritten, readOfUnwrittenValue, notLinearizable
+    acknowledgedWriteOverwritten, readOfUnwrittenValue, notLinearizable, brokenRules
 
   init(_ clash: Clash) {
     self =
@@ -209,6 +210,7 @@ enum ClashKind: CaseIterable {
       case .acknowledgedWriteOverwritten: .acknowledgedWriteOverwritten
       case .readOfUnwrittenValue: .readOfUnwrittenValue
       case .notLinearizable: .notLinearizable
+      case .brokenRules: .brokenRules
       }
   }
 }

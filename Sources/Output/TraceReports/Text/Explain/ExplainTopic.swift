@@ -43,7 +43,7 @@ package enum ExplainTopic: Hashable, Sendable {
     let exact = all.filter { $0.name == name }
     if !exact.isEmpty { return exact }
     let wanted = folded(name)
-    if wanted == folded(ConformanceDescription.headlineName) { return [.conformance] }
+    if wanted == folded(ConformanceDescription.otherName) { return [.conformance] }
     let matches = all.filter { folded($0.name) == wanted }
     // `conformance` means the replay, however it is spelled.
     return matches.contains(.conformance) ? [.conformance] : matches

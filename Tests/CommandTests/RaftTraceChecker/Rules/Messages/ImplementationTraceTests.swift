@@ -22,7 +22,7 @@ struct ImplementationTraceTests {
       never: "no step"),
     Case(
       arguments: "old-term-commit.ndjson", status: 1,
-      says: "VIOLATES Raft – n2 committed an entry of an earlier term", never: "no step"),
+      says: "VIOLATES CommitCurrentTerm – n2 committed an entry of an earlier term", never: "no step"),
     Case(arguments: "half-step.ndjson", status: 0, says: "CONFORMS", never: "also led"),
     Case(arguments: "late-snapshot.ndjson", status: 0, says: "CONFORMS"),
     Case(arguments: "ignored-reply.ndjson", status: 0, says: "explain higherTermIsAdopted"),

@@ -14,19 +14,23 @@ struct RiskyStepTests {
     var testDescription: String { "\(file) \(edit)" }
   }
 
-  private static let mixed = "VIOLATES Raft – a mixed the state of two terms in one request"
-  private static let lost = "VIOLATES Raft – c asked for votes with a log that it then lost in a restart"
+  private static func mixed(_ name: String) -> String {
+    "VIOLATES \(name) – a mixed the state of two terms in one request"
+  }
+  private static let lost =
+    "VIOLATES LeaderCompleteness – c asked for votes with a log that it then lost in a restart"
   private static let withoutStates = "/observed/s/.*//"
 
   private static let violations = [
-    Case(file: "mixed-commit", says: mixed, line: 46),
-    Case(file: "mixed-commit", edit: withoutStates, says: mixed, line: 46),
-    Case(file: "mixed-commit", edit: #"s/,"rpc":[0-9]*//"#, says: mixed, line: 46),
-    Case(file: "mixed-commit", edit: #"1s/"coverage":"whole",//"#, says: mixed, line: 46),
-    Case(file: "mixed-stale-entry", says: mixed, line: 37),
-    Case(file: "mixed-stale-entry", edit: withoutStates, says: mixed, line: 37),
-    Case(file: "mixed-later-entries", says: mixed, line: 57),
-    Case(file: "mixed-snapshot", says: mixed, line: 57),
+    Case(file: "mixed-commit", says: mixed("LeaderCompleteness"), line: 46),
+    Case(file: "mixed-commit", edit: withoutStates, says: mixed("LeaderCompleteness"), line: 46),
+    Case(file: "mixed-commit", edit: #"s/,"rpc":[0-9]*//"#, says: mixed("LeaderCompleteness"), line: 46),
+    Case(
+      file: "mixed-commit", edit: #"1s/"coverage":"whole",//"#, says: mixed("LeaderCompleteness"), line: 46),
+    Case(file: "mixed-stale-entry", says: mixed("StateMachineSafety"), line: 37),
+    Case(file: "mixed-stale-entry", edit: withoutStates, says: mixed("StateMachineSafety"), line: 37),
+    Case(file: "mixed-later-entries", says: mixed("requestOfOneTerm"), line: 57),
+    Case(file: "mixed-snapshot", says: mixed("StateMachineSafety"), line: 57),
     Case(file: "mixed-entry", says: "VIOLATES LogMatching"),
     Case(file: "mixed-entry", edit: #"1s/,"showsMessages":true//"#, says: "VIOLATES LogMatching"),
     // No leader has sent a the entry.

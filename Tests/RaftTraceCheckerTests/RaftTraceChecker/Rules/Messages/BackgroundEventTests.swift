@@ -43,7 +43,7 @@ struct BackgroundEventTests {
     func hasFallen(from term: Int) throws -> Bool {
       let yields = #"{"event":"roleChanged","server":"n1","role":"follower","after":{"currentTerm":1}}"#
       let report = try trace.replacing(9, with: shows(term)).replacing(10, with: yields).check()
-      return report.violations.contains { $0.kind == .termMonotonic }
+      return report.violations.contains { $0.property == .termMonotonic }
     }
     #expect(try !hasFallen(from: 1))
     #expect(try hasFallen(from: 2))

@@ -83,7 +83,7 @@ struct RecordedFormTests {
     let run = SketchedRun("a C1; b F1 >a; a C2; b F2 >a; a L2; b >; c F2; a =2; b =2; a !1", as: form)
     #expect(try run.check().report.suspicion == nil)
     let report = try run.check(isComplete: true, isOrdered: true, voters: "3").report
-    #expect(!report.violations.contains { $0.kind == .leaderHasQuorum })
+    #expect(!report.violations.contains { $0.property == .leaderHasQuorum })
   }
 
   @Test(arguments: TestScale.sample(["a +; *a !300; b +", "a +; b +; *b !300; a !300"]))

@@ -63,7 +63,7 @@ struct LibraryCase {
   /// The rule or property with which the report leads, or else the verdict.
   func outcome(allowing names: Set<String> = []) throws -> String {
     let report = try check(allowing: names)
-    return report.leadingRefutation?.nearMisses.first?.rule.name ?? report.violations.first?.kind.name
+    return report.leadingRefutation?.name ?? report.violations.first?.name
       ?? report.verdict.rawValue
   }
 }

@@ -16,12 +16,12 @@ struct FirstScreenTests {
     var fixture = ReportFixture.refuted
     fixture.violated(.oneVotePerTerm, 1, of: 5)
     var second = fixture.violations[0]
-    second.kind = .oneVotePerTerm
+    second.property = .oneVotePerTerm
     second.firstUnexplained = fixture.at("all.ndjson", 26)
     fixture.violations.append(second)
     #expect(
       fixture.text() == """
-        VIOLATES Raft – n2 voted twice in term 1
+        VIOLATES ElectionSafety – n2 voted twice in term 1
 
           all.ndjson:17  n2 votes for n1 in term 1.
           all.ndjson:25  n2 receives n3's RequestVote for term 1: n3's log is empty.
@@ -29,9 +29,9 @@ struct FirstScreenTests {
           all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
         Cause: n2 voted for both n1 and n3 in term 1.
-        DiagnosisRule: A server casts at most one vote per term (Raft §5.2, Figure 2).
+        Rule: A server casts at most one vote per term (Raft §5.2, Figure 2).
         Damage: A term has two leaders.
-        Also violated: ElectionSafety, OneVotePerTerm
+        Also violated: OneVotePerTerm
 
         Read 18,204 events.
         Next: raft-trace minimize -o small.ndjson all.ndjson
@@ -44,7 +44,7 @@ struct FirstScreenTests {
     var fixture = ReportFixture.violating
     fixture.violated(.voteDurable, 3, of: 7)
     var second = fixture.violations[0]
-    second.kind = .voteDurable
+    second.property = .voteDurable
     fixture.violations.append(second)
     #expect(
       fixture.text() == """
@@ -54,7 +54,7 @@ struct FirstScreenTests {
         > n2.log:131   n2 restarts in term 4 with no vote.
           n2.log:1140  n2 votes for n3 in term 4.
 
-        DiagnosisRule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
+        Rule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
         Also violated: VoteDurable
 
         Read 18,204 events from 3 files. They show elections, not replication.
@@ -68,13 +68,11 @@ struct FirstScreenTests {
     var fixture = ReportFixture.refuted
     fixture.conformance?.refutationCount = 1_207
     #expect(fixture.text().contains(" 1,207 steps break a rule of Raft."))
-    if var second = fixture.conformance?.refutations[0] {
-      second.position.line = 30
-      fixture.conformance?.refutations.append(second)
-    }
-    #expect(fixture.text().hasPrefix("VIOLATES Raft – n2 voted twice in term 1\n"))
+    let second = fixture.secondVote(at: fixture.at("all.ndjson", 30))
+    fixture.conformance?.refutations.append(second)
+    #expect(fixture.text().hasPrefix("VIOLATES ElectionSafety – n2 voted twice in term 1\n"))
     #expect(
-      fixture.wholeText.contains("VIOLATES Raft – n2 voted twice in term 1\n  all.ndjson:30 "))
+      fixture.wholeText.contains("VIOLATES voteIsKept – n2 voted twice in term 1\n  all.ndjson:30 "))
     #expect(fixture.text().ranges(of: "VIOLATES").count == 1)
   }
 
@@ -150,7 +148,7 @@ struct FirstScreenTests {
     let places = proofs.map(\.position) + refutations.map(\.position)
     #expect(places.count > 3 * 900 + 12 * 20)
     #expect(places.allSatisfy { words.contains(fixture.symbols.describe($0)) })
-    #expect(fixture.violations.allSatisfy { whole.contains("VIOLATES \($0.kind.name) ") })
+    #expect(fixture.violations.allSatisfy { whole.contains("VIOLATES \($0.name) ") })
   }
 
   @Test("a position too long for a line appears whole on its own line")
@@ -158,7 +156,8 @@ struct FirstScreenTests {
     var fixture = ReportFixture.refuted
     let path = String(repeating: "very-long-folder/", count: 6) + String(repeating: "n", count: 90)
     let position = fixture.at(path, 26)
-    fixture.conformance?.refutations[0].position = position
+    let moved = fixture.secondVote(at: position)
+    fixture.conformance?.refutations[0] = moved
     #expect(lines(fixture.wholeText).contains { $0.drop { $0 == " " } == "\(path):26" })
     #expect(lines(fixture.text()).count <= 24)
   }

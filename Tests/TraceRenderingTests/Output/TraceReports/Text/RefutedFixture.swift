@@ -12,7 +12,7 @@ extension ReportFixture {
     var result = ConformanceResult(status: .violates)
     result.replayedEvents = 26
     result.facts = 120
-    result.refutations = [fixture.secondVote]
+    result.refutations = [fixture.secondVote(at: fixture.at("all.ndjson", 26))]
     result.refutationCount = 1
     fixture.conformance = result
     return fixture
@@ -28,7 +28,7 @@ extension ReportFixture {
       ])
   }
 
-  private var secondVote: Finding {
+  func secondVote(at position: SourcePosition) -> Finding {
     let n1 = symbols.server("n1")
     let n2 = symbols.server("n2")
     let n3 = symbols.server("n3")
@@ -36,8 +36,8 @@ extension ReportFixture {
       source: n3, destination: .known(n2), term: .known(Term(1)),
       body: .requestVoteRequest(RequestVoteRequest(lastLogIndex: .known(.zero), lastLogTerm: .known(.zero))))
     return Finding(
-      group: TraceSymbols.defaultGroup, server: n2, position: at("all.ndjson", 26),
-      shown: .votedForIs(n3, .known(Term(1))),
+      group: TraceSymbols.defaultGroup,
+      step: Witness(position: position, server: n2, statement: .votedForIs(n3, .known(Term(1)))),
       nearMisses: [
         NearMiss(of: .voteIsKept, expected: .server(n1), found: .server(n3)),
         NearMiss(of: .restartKeepsVote, expected: .server(n1), found: .server(n3)),

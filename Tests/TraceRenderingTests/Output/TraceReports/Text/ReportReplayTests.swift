@@ -10,7 +10,7 @@ struct ReportReplayTests {
   func refuted() {
     #expect(
       ReportFixture.refuted.wholeText == """
-        VIOLATES Raft – n2 voted twice in term 1
+        VIOLATES voteIsKept – n2 voted twice in term 1
           all.ndjson:26 n2's vote in term 1 is for n3
 
         Closest matching steps (i is n2)
@@ -92,7 +92,7 @@ struct ReportReplayTests {
 
         Cause: n2 voted for both n1 and n3 in term 1.
         """))
-    #expect(!fixture.wholeText.contains("VIOLATES Raft"))
+    #expect(!fixture.wholeText.contains("VIOLATES voteIsKept"))
   }
 
   @Test("the proof does not repeat what a witness on the line already says")
@@ -218,7 +218,7 @@ struct ReportReplayTests {
     }
     fixture.conformance?.refutationCount = 1_207
     let text = fixture.wholeText
-    #expect(text.ranges(of: "VIOLATES Raft").count == 5)
+    #expect(text.ranges(of: "VIOLATES voteIsKept").count == 5)
     #expect(text.contains("\n  all.ndjson:26 group region 2: n2's vote in term 1 is for n3\n"))
     #expect(text.contains("\nand 1,202 more lines that no step of Raft explains\n"))
     #expect(text.contains("Replayed 26 events from 3 servers: no step of Raft explains 1,207 lines;\n"))
