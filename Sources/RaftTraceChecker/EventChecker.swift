@@ -1,5 +1,5 @@
-// TraceProperties takes events and hands on the `CheckReport`, which holds the verdict. Start with
-// `EventChecker`. Its `LayerChecker` passes each event to the replay and to every `FactProperty` listed in
+// `EventChecker` takes events and hands on the `CheckReport`, which holds the verdict.
+// Its `LayerChecker` passes each event to the replay and to every `FactProperty` listed in
 // PropertyCatalogue.swift. A property looks for lines that contradict each other, and reports a `Finding`
 // that cites them. `StateHashAgreesProperty` is a short example.
 

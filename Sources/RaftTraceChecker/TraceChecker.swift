@@ -1,7 +1,7 @@
 // RaftTraceChecker takes files or events, and hands on a `CheckResult`: the `CheckReport`, which holds what
 // is proven, and the `Diagnosis`, which explains it. Start with `TraceChecker.check(paths:options:)`. Its
 // `CheckPass` gives the same events to the checker and the statistics, and `LiveCheck` serves
-// `check --follow`. The target re-exports the analyses.
+// `check --follow`. The target re-exports the diagnosis.
 
 public import TraceFormat
 

@@ -1,4 +1,4 @@
-// TraceMinimization takes a `RecordedTrace` and a `ViolationTarget`, and hands on a `Minimization`: a small
+// This folder takes a `RecordedTrace` and a `ViolationTarget`, and hands on a `Minimization`: a small
 // trace with the same violation. Start with `Minimizer`, which chooses the method. The folder Slice keeps the
 // steps that the failure needs, Schedule and Rerun re-execute the run in the model with fewer steps, and Behavior
 // shortens a model checker's counterexample. `TLCShortening` does that with TLC, for `minimize --spec`.

@@ -1,4 +1,4 @@
-// TraceReplay takes events and checks each against Raft's rules. It hands on a `ReplayResult`, with a
+// The replay takes events and checks each against Raft's rules. It hands on a `ReplayResult`, with a
 // `Finding` for a step that is proven unsafe and a `ReplayDeviation` for one that is not. Start with
 // `EventRules`, which says which rules run for an event, and `Rule`, which names the file of each rule. The
 // stored properties of a rule list the parts of the folder State that it reads and changes.

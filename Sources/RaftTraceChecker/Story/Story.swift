@@ -1,4 +1,4 @@
-// TraceStory takes a `CheckReport` and hands on a `Story`: the few steps that explain the run. Reports list it,
+// This folder takes a `CheckReport` and hands on a `Story`: the few steps that explain the run. Reports list it,
 // pictures draw it, and `minimize` keeps it. Start with that type. `ViolationStory` finds the cause, and
 // `StateTracker` gives the servers' states that are shown beside the steps.
 

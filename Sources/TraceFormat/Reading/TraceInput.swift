@@ -1,7 +1,7 @@
 // TraceFormat takes paths, and hands on the events of all their files as one trace. Start with `TraceInput`,
 // which merges the files; `FormatTable` detects the format of each and chooses its `TraceReader`. The target
 // also has the native format (`NativeTraceReader`), each `TraceWriter` of `convert`, and `FollowedInput` for
-// growing logs. It re-exports TraceCore and the readers.
+// growing logs. It re-exports TraceEvents and the readers.
 
 /// Several files read as one trace, in an order that keeps memory small.
 ///

@@ -1,5 +1,5 @@
-// TraceEvidence takes events and says what they prove, so that the properties, the replay and the diagnosis
-// agree on it. It gives no verdict. Start with this file, which reads evidence such as a `Leadership` from
+// This folder says what events prove, so that the properties, the replay and the diagnosis agree on it. It
+// gives no verdict. Start with this file, which reads evidence such as a `Leadership` from
 // one event. A `Witness` cites a line, `CarriedState` is a server's state at an event, and
 // `LifetimeStage` assigns each event to a lifetime of its cluster before any analysis sees it.
 

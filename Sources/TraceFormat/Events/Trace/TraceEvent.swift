@@ -1,4 +1,4 @@
-// TraceCore is the vocabulary that the other targets share, and it depends on nothing. Readers create
+// TraceEvents is the vocabulary that the other targets share, and it depends on nothing. Readers create
 // `TraceEvent` values, and every analysis consumes them. Start with that type, then read `EventKind` (what
 // happened), `Observation` (what the line shows of its server), `SourceDialect` (what a source promises about
 // its lines) and `TraceSymbols` (the names behind an event's numbers).
