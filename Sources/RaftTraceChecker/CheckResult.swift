@@ -114,13 +114,6 @@ extension StatisticsCollector {
     let originals = read.filter { $0.tally.events == 0 && $0.logs.isEmpty || !$0.format.keepsOrigins }
     let files = originals.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
     let errors = read.flatMap(\.logs).map { ($0.file, $0.errors) }
-    for (group, servers) in read.flatMap(\.tally.repeatedRecords.series) {
-      for (server, series) in servers {
-        let lines = zip(series.lines, series.numbers).map { (line: $0, number: $1) }
-        idleSteps[group, default: [:]][server] = IdleSteps(
-          lines: lines, countInTermZero: series.countInTermZero)
-      }
-    }
     passedTestCount = read.reduce(0) { $0 + $1.tally.tests.passedCount }
     var report = finish(
       files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +),

@@ -31,8 +31,6 @@ package struct StatisticsCollector {
   private var exits: [ProcessExit] = []
   /// The failures that a tester's output reports, each with its group if that is known.
   package var failedTests: [(group: GroupID, test: FailedTest)] = []
-  /// The records that only repeat their server's state, and so are no events.
-  package var idleSteps: [GroupID: [ServerID: IdleSteps]] = [:]
   /// The tests that the tester's output shows to have passed.
   package var passedTestCount = 0
   /// The files with client events, which no answer uses.
@@ -209,15 +207,9 @@ package struct StatisticsCollector {
     if let failed = (own ?? failedTests.first)?.test {
       test.failure = (failed.name, failed.message ?? test.failure?.reason)
     }
-    let numbers = LineNumbers(symbols: symbols)
-    let idle = idleSteps[source, default: [:]].mapValues { steps in
-      var steps = steps
-      for i in steps.lines.indices { steps.lines[i].line = numbers.turned(steps.lines[i].line) }
-      return steps
-    }
     let showsPass = test.hasPassed || passedTestCount >= progress.count
     let hasPassed = failedTests.isEmpty && test.failure == nil && showsPass
-    return watch.outcome(test, hasFailed: hasFailed, hasPassed: hasPassed, idleSteps: idle)
+    return watch.outcome(test, hasFailed: hasFailed, hasPassed: hasPassed, isTest: symbols.run.kind == .test)
   }
 
   private func timeRange(besides errors: [FileID: FileErrors]) -> ClosedRange<WallTime>? {

@@ -63,7 +63,6 @@ package struct ReadingTally: Hashable, Sendable {
   package var hidesTestersFaults = false
   /// The first run that was told from the one before it only by the servers' states.
   package var unmarkedRun: UnmarkedRun?
-  package var repeatedRecords = RepeatedRecords()
   /// The lines about applying, committing or voting that a user's mapping does not read.
   package var unreadSteps = UnreadSteps()
   /// The positions at which the order of a server's lines is in doubt, in this file and those that it continues.

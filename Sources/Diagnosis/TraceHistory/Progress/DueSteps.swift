@@ -11,6 +11,11 @@ struct DueSteps {
   private(set) var elections = VainElections()
   /// The place of the server that leads the latest term with a leader, until it steps down.
   private(set) var leader: Int?
+  private(set) var latestTerm = Term.zero
+  /// The line from which that term is known to have no leader; nil while it has one, or may have one without lines.
+  private(set) var vacancy: Stamp?
+  /// The most steps that a server has taken without a leader before a new term or a leader did appear.
+  private(set) var longestVacancy = 0
   /// The values whose changes have lines of their own, so that they stand still while no such line appears.
   private(set) var loggedByFollowers: Standing.Values = []
   private(set) var loggedByLeaders: Standing.Values = []
@@ -21,16 +26,16 @@ struct DueSteps {
   /// The most steps that a server has taken before it did apply an entry.
   private(set) var longestApplyLag = 0
   private(set) var isTooLarge = false
-  /// Whether a line is a program's print, of which a step has one; a trace has several events for each step.
-  let isPrinted: Bool
+  /// Whether the source declares that it has every message, so that one without a line was lost.
+  let showsMessages: Bool
   private let mayOmitEvents: Bool
   private var configuration: ConfigurationID?
   private var isJoint = false
   private var voterCount: Int?
 
   init(_ dialect: SourceDialect, _ symbols: TraceSymbols) {
-    isPrinted = dialect.isFromPrints
-    mayOmitEvents = dialect.isFromPrints || dialect.coverage == .partial
+    showsMessages = dialect.showsMessages
+    mayOmitEvents = dialect.isGuess || dialect.coverage == .partial
     switch symbols.run.voters {
     case .count(let count): voterCount = count
     case .names(let names): voterCount = names.count
@@ -41,6 +46,11 @@ struct DueSteps {
   /// Without a configuration, the servers that take part are the voters.
   var quorum: Int { Quorum.majority(of: max(voterCount ?? servers.count, 1)) }
 
+  /// Whether a server that has no lines may be the leader.
+  var hasUnseenVoter: Bool {
+    servers.count { $0.isVoter && $0.latest != nil } < voterCount ?? servers.count
+  }
+
   func follows(_ place: Int) -> Bool {
     guard let leader, servers[place].isMember else { return false }
     return servers[place].role == .follower && servers[place].term == servers[leader].term
@@ -49,14 +59,20 @@ struct DueSteps {
   mutating func consider(_ event: TraceEvent, _ shown: ConfigurationID?, _ symbols: TraceSymbols) {
     guard let place = place(of: event.server, symbols) else { return }
     let stamp = Stamp(event)
-    var changed = servers[place].consider(
-      event, stamp, carriesLog: loggedByFollowers.contains(.log), isPrinted: isPrinted)
+    let wasLeader = place == leader
+    var changed = servers[place].consider(event, stamp, carriesLog: loggedByFollowers.contains(.log))
     // A recorder may notice the end of a process long after it.
-    guard !servers[place].isDown else { return }
+    guard !servers[place].isDown else {
+      if wasLeader, servers[place].term == latestTerm { beginVacancy(stamp) }
+      return
+    }
     noteHabits(of: event, at: place, changed)
-    addStep(of: place, stamp, after: Int(event.skippedSteps))
+    addStep(event, of: place, stamp)
     if event.isStart { changed.insert(.office) }
-    if changed.contains(.office) { noteOffice(of: place, stamp) }
+    if changed.contains(.office) {
+      noteOffice(of: place, stamp)
+      reviseVacancy(at: place, wasLeader: wasLeader, stamp)
+    }
     if let shown, shown != configuration, leader.mayEqual(place) {
       use(shown, symbols)
       changed.insert(.office)
@@ -110,11 +126,16 @@ struct DueSteps {
     if servers[place].role == .follower { loggedByFollowers.insert(value) }
   }
 
-  private mutating func addStep(of place: Int, _ stamp: Stamp, after skipped: Int) {
+  private mutating func addStep(_ event: TraceEvent, of place: Int, _ stamp: Stamp) {
+    guard !servers[place].waits.isEmpty else { return }
     let shown = servers[place].shown
+    let isState = event.showsState && event.messageType == nil
+    let asksForPreVote = event.name == .messageSent && event.messageType == .preVoteRequest
+    let mayCampaign = servers[place].role != .follower || asksForPreVote
     for i in servers[place].waits.indices {
       if servers[place].waits[i].kind == .copyFromAnyLeader, !follows(place) { continue }
-      servers[place].waits[i].addStep(stamp, showing: shown, after: skipped)
+      servers[place].waits[i].addStep(stamp, showing: shown, isState: isState, after: Int(event.skippedSteps))
+      if mayCampaign { servers[place].waits[i].mayHaveCampaigned = true }
     }
   }
 
@@ -131,10 +152,44 @@ struct DueSteps {
     elections.note(servers[place], stamp)
   }
 
+  /// Follows whether the latest term has a leader, after a server's term, role or vote has changed.
+  private mutating func reviseVacancy(at place: Int, wasLeader: Bool, _ stamp: Stamp) {
+    let term = servers[place].term
+    let role = servers[place].role
+    if term > latestTerm {
+      latestTerm = term
+      endVacancy()
+    }
+    guard term == latestTerm else { return }
+    guard role != .leader else { return endVacancy() }
+    let hasResigned = wasLeader && role != nil && term == elections.ledTerm
+    let isContested = role == .candidate && term > elections.ledTerm
+    let precedesElections = term == .zero && leader == nil && role != nil
+    if hasResigned || isContested || precedesElections { beginVacancy(stamp) }
+    if vacancy != nil { servers[place].wait(.elect, at: .zero, since: stamp) }
+  }
+
+  private mutating func beginVacancy(_ stamp: Stamp) {
+    guard vacancy == nil else { return }
+    vacancy = stamp
+    for place in servers.indices where servers[place].term == latestTerm {
+      servers[place].wait(.elect, at: .zero, since: stamp)
+    }
+  }
+
+  private mutating func endVacancy() {
+    guard vacancy != nil else { return }
+    vacancy = nil
+    let counts = servers.compactMap { $0.wait(.elect)?.steps?.count }
+    // A server that is cut off may wait longer than its timeout for news of an election.
+    longestVacancy = max(longestVacancy, counts.min() ?? 0)
+    for place in servers.indices { servers[place].waits.removeAll { $0.kind == .elect } }
+  }
+
   private mutating func beginLeadership() {
     for place in servers.indices {
       servers[place].progress = nil
-      servers[place].waits.removeAll { $0.kind != .apply && $0.kind != .copyFromAnyLeader }
+      servers[place].waits.removeAll { ![.elect, .apply, .copyFromAnyLeader].contains($0.kind) }
     }
   }
 
@@ -143,9 +198,11 @@ struct DueSteps {
     reviseApply(at: place, stamp)
     guard changed != .applied else { return }
     if changed.contains(.log) { noteLog(of: place) }
+    // A leader's last requests may still arrive, and reset the election timer.
+    if !changed.isDisjoint(with: [.log, .commit]) { renewWaits(for: .office, at: place, stamp) }
     // A follower that commits its own entries is being sent them again, on the way to the first one that it lacks.
     let commitsOwnEntry = servers[place].commit ?? .zero <= servers[place].lastIndex ?? .zero
-    if changed.contains(.commit), commitsOwnEntry { renewCopy(at: place, stamp) }
+    if changed.contains(.commit), commitsOwnEntry { renewWaits(for: .log, at: place, stamp) }
     if place == leader || changed.contains(.office) {
       for other in servers.indices { reviseFollower(at: other, stamp) }
     } else {
@@ -164,6 +221,7 @@ struct DueSteps {
     }
     elections.noteLeader(in: term)
     leader = nil
+    if term == latestTerm { endVacancy() }
   }
 
   private mutating func reviseApply(at place: Int, _ stamp: Stamp) {
@@ -218,13 +276,12 @@ struct DueSteps {
     guard let i = servers[place].waits.firstIndex(where: { $0.kind == .copy }),
       servers[place].waits[i].backsOff(to: nextIndex)
     else { return }
-    renewCopy(at: place, stamp)
+    renewWaits(for: .log, at: place, stamp)
   }
 
-  private mutating func renewCopy(at place: Int, _ stamp: Stamp) {
-    let ownLine = servers[place].latest?.position
-    for i in servers[place].waits.indices where servers[place].waits[i].kind.value == .log {
-      servers[place].waits[i] = servers[place].waits[i].renewed(at: stamp, ownLine: ownLine)
+  private mutating func renewWaits(for value: Standing.Values, at place: Int, _ stamp: Stamp) {
+    for i in servers[place].waits.indices where servers[place].waits[i].kind.value == value {
+      servers[place].waits[i] = servers[place].waits[i].renewed(at: stamp)
     }
   }
 
@@ -243,7 +300,7 @@ struct DueSteps {
     case .appendEntriesRequest(let request) where isOfOwnTerm:
       if let previous = request.prevLogIndex.value { note(nextIndex: previous.next, of: receiver, stamp) }
     case .installSnapshotRequest(let request) where isOfOwnTerm:
-      if request.isDone == .known(false) { renewCopy(at: receiver, stamp) }
+      if request.isDone == .known(false) { renewWaits(for: .log, at: receiver, stamp) }
     case .appendEntriesResponse, .installSnapshotResponse:
       showsReplies = true
       guard receiver == leader, isOfOwnTerm, let sender = place(of: message.source, symbols) else { return }

@@ -5,6 +5,7 @@ package struct ProgressFailure: ServerFact {
   package enum Kind: CaseIterable, Sendable {
     // Four of the five steps, as states show them; the fifth is `applyStalled`.
     case noLeaderElected
+    case noElectionStarted
     case entryNotCopied
     case entryNotCommitted
     case commitNotLearned

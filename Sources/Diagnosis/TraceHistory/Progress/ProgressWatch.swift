@@ -21,12 +21,13 @@ package struct ProgressWatch {
     package var firstPartialLine: SourcePosition?
   }
 
-  /// Nil unless a test or a simulator recorded the run.
+  /// Nil unless a test or a simulator may have recorded the run.
   private var steps: DueSteps?
   /// Nil before the first line that it needs; most groups of a fleet have none.
   private var boxedMessages: Indirect<MessageWatch>?
   private var messages: MessageWatch? { boxedMessages?.wrappedValue }
-  private var hasBegun = false
+  /// Whether the first lines already show that one did.
+  private var isOwnRun = false
 
   package init() {}
 
@@ -34,27 +35,35 @@ package struct ProgressWatch {
   package static func begins(with event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols)
     -> Bool
   {
-    isOwnRun(dialect, symbols) || MessageWatch.begins(with: event, dialect, symbols)
+    mayBeOwnRun(event, dialect, symbols) || MessageWatch.begins(with: event, dialect, symbols)
   }
 
-  /// Whether the lines are those of an implementer's own run, and show how it ends.
-  private static func isOwnRun(_ dialect: SourceDialect, _ symbols: TraceSymbols) -> Bool {
+  /// Whether a line may be of an implementer's own run, and show how it ends.
+  private static func mayBeOwnRun(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols)
+    -> Bool
+  {
     if MessageWatch.isRecording(dialect, symbols) { return true }
     let kind = symbols.run.kind
     let isDeployed = dialect.isFromDeployedSystem || kind == .cluster && symbols.run.declaresKind
     guard !isDeployed, !dialect.isExcerpt, kind != .model else { return false }
-    return dialect.isDrafted || !dialect.isGuess && (kind == .test || !symbols.hasServerLogs)
+    // A guess misses too many steps, unless each line has a state.
+    if dialect.isGuess { return kind == .test && event.showsState }
+    return kind == .test || !symbols.hasServerLogs || symbols.run.hasUnknownSystem
   }
 
   /// - Parameter configuration: the one that the event's server has shown last.
   package mutating func consider(
     _ event: TraceEvent, _ configuration: ConfigurationID?, _ dialect: SourceDialect, _ symbols: TraceSymbols
   ) {
-    if !hasBegun, Self.isOwnRun(dialect, symbols) { steps = DueSteps(dialect, symbols) }
-    hasBegun = true
+    if steps == nil, boxedMessages == nil, Self.mayBeOwnRun(event, dialect, symbols) {
+      steps = DueSteps(dialect, symbols)
+      // The kind of an unknown program's log is decided at its end.
+      isOwnRun =
+        symbols.run.kind == .test || !symbols.hasServerLogs || MessageWatch.isRecording(dialect, symbols)
+    }
     steps?.consider(event, configuration, symbols)
-    if boxedMessages == nil, MessageWatch.begins(with: event, dialect, symbols, readsStates: steps == nil) {
-      boxedMessages = Indirect(wrappedValue: MessageWatch(readsStates: steps == nil))
+    if boxedMessages == nil, MessageWatch.begins(with: event, dialect, symbols, readsStates: !isOwnRun) {
+      boxedMessages = Indirect(wrappedValue: MessageWatch(readsStates: !isOwnRun))
     }
     boxedMessages?.wrappedValue.consider(event, configuration, dialect, symbols)
   }
@@ -63,15 +72,15 @@ package struct ProgressWatch {
   ///   - test: what the tester has done and said.
   ///   - hasFailed: whether the failure in `test` is that of this group.
   ///   - hasPassed: whether its test has passed, so that the tester has meant any step to be missing.
-  ///   - idleSteps: the records that only repeat their server's state.
+  ///   - isTest: whether the whole input has turned out to be a test's.
   /// - Returns: the steps that are missing.
-  package func outcome(_ test: TestNotes, hasFailed: Bool, hasPassed: Bool, idleSteps: [ServerID: IdleSteps])
+  package func outcome(_ test: TestNotes, hasFailed: Bool, hasPassed: Bool, isTest: Bool)
     -> Outcome
   {
-    let ending = steps.map { RunEnd($0, test, idleSteps: idleSteps) }
+    let ending = isOwnRun || isTest ? steps.map { RunEnd($0, test) } : nil
     let end = hasPassed ? nil : ending
     let unapplied = end?.lastingStalls(at: .apply) ?? []
-    var outcome = Outcome(standstills: (messages?.standstills ?? []) + unapplied)
+    var outcome = Outcome(standstills: (messages?.standstills ?? []) + (isOwnRun ? unapplied : []))
     // No tester means a lock to stay held.
     var stalls = ending?.heldLocks ?? []
     if stalls.isEmpty { stalls = end?.lastingStalls ?? [] }

@@ -14,7 +14,7 @@ extension RunEnd {
     return stalls
   }
 
-  private func stall(_ wait: Wait, at place: Int) -> ProgressFailure {
+  func stall(_ wait: Wait, at place: Int) -> ProgressFailure {
     let own = servers[place]
     let evidence = evidence(of: wait, at: place)
     let leader = servers[steps.leader ?? place]
@@ -23,6 +23,7 @@ extension RunEnd {
       lines: [wait.since.position] + evidence.last.asList)
     var due: LogIndex?
     switch wait.kind {
+    case .elect: stall.kind = .noElectionStarted
     case .copy, .copyFromAnyLeader:
       stall.kind = .entryNotCopied
       stall.peer = leader.server

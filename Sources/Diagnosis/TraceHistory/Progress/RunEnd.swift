@@ -5,7 +5,9 @@ import TraceEvents
 /// A server is stuck if it has taken 10 further steps, over 0.5 s if the lines have timestamps. A silent or campaigning one may
 /// be down or cut off. If the trace shows replies, as many must have reached the leader.
 ///
-/// A program may also print at each tick of its timer, even while it is cut off. The steps that it took before the first
+/// A line with a server's state is a step, whether or not the state has changed. Of other lines, a step may have several.
+///
+/// A program may also record each tick of its timer, even while it is cut off. The steps that it took before the first
 /// election then show how many fit into a timeout, and a server must outlast that.
 ///
 /// It takes the `DueSteps` of `ProgressWatch`, where a *place* is a server's index, and hands back `ProgressFailure`s. `StallTests` tests it.
@@ -13,6 +15,8 @@ struct RunEnd {
   /// The steps of a wait that show its value standing still.
   struct Evidence {
     var count = 0
+    /// How many of them are known to be whole steps.
+    var wholeCount = 0
     /// Nil without timestamps.
     var length: Duration?
     var last: SourcePosition?
@@ -22,29 +26,27 @@ struct RunEnd {
 
   /// The steps that a server may take before it is stuck.
   static let patience = 10
-  /// Events without timestamps may all be in flight at once, and each change of leader costs a follower a few steps.
-  private static let caution = 3
+  /// A step may have several events, and each change of leader costs a follower a few steps.
+  static let caution = 3
 
   /// So many further lines suffice if each states that the applied index is behind.
   private static let statementMinimum = 2
 
   let steps: DueSteps
-  private let test: TestNotes
-  private let idleSteps: [ServerID: IdleSteps]
+  let test: TestNotes
   /// The steps after which a follower without a leader would have campaigned, and at least `patience`.
-  private let stepMinimum: Int
+  let stepMinimum: Int
   /// The same for the steps that a recorder only counts, which include a test's polling.
   private let skippedMinimum: Int
 
   var servers: [Standing] { steps.servers }
 
-  init(_ steps: DueSteps, _ test: TestNotes, idleSteps: [ServerID: IdleSteps]) {
+  init(_ steps: DueSteps, _ test: TestNotes) {
     self.steps = steps
     self.test = test
-    self.idleSteps = idleSteps
     // A server that is cut off from the start stays in term 0, so the first to leave it is the measure.
     let started = steps.servers.filter { $0.latest != nil && $0.term > .zero }
-    let ticks = started.map { $0.stepsInTermZero + (idleSteps[$0.server]?.countInTermZero ?? 0) }
+    let ticks = started.map(\.stepsInTermZero)
     stepMinimum = max(Self.patience, Self.caution * (ticks.min() ?? 0))
     let skipped = started.map(\.skippedInTermZero).min() ?? 0
     skippedMinimum = Self.caution * Self.caution * max(Self.patience, skipped)
@@ -53,6 +55,7 @@ struct RunEnd {
   /// The first step for which servers have waited too long, once for each of them.
   var lastingStalls: [ProgressFailure] {
     if hasLastingElections, let stall = electionStall { return [stall] }
+    if let stall = lastingVacancy { return [stall] }
     let kinds: [Wait.Kind] = [.copy, .commit, .learn, .apply]
     return kinds.map { lastingStalls(at: $0) }.first { !$0.isEmpty } ?? []
   }
@@ -63,7 +66,7 @@ struct RunEnd {
 
   /// The first step that is due at all, which is the probable cause of a failed test.
   var probableStalls: [ProgressFailure] {
-    var found = hasWorkingLeader ? [] : electionStall.asList
+    var found = hasWorkingLeader ? [] : (electionStall ?? probableVacancy).asList
     if found.isEmpty { found = stalls(firstDueWaits) }
     for i in found.indices { found[i].isProbable = true }
     return found
@@ -83,7 +86,7 @@ struct RunEnd {
   // MARK: - Who waits
 
   /// Whether a server runs at the end; a tester may stop all of them as it cleans up.
-  private func isRunning(_ place: Int) -> Bool {
+  func isRunning(_ place: Int) -> Bool {
     guard servers[place].isDown else { return true }
     return servers.allSatisfy { $0.isDown || $0.latest == nil }
   }
@@ -161,19 +164,11 @@ struct RunEnd {
   /// - Parameter countsAll: whether to count also the steps that do not show the value.
   func evidence(of wait: Wait, at place: Int, countsAll: Bool = false) -> Evidence {
     let countsEveryEvent = countsAll || isLogged(wait, at: place)
-    let events = countsEveryEvent ? wait.steps : wait.shownSteps
-    let countsIdleSteps = countsAll || showsValue(of: wait, at: place)
-    let idle = countsIdleSteps ? idleSteps[servers[place].server]?.span { wait.precedes($0) } : nil
-    var stamps = (idle?.ends ?? []).map { Stamp(position: $0, time: Observed($0.time)) }
-    if let events { stamps += [events.first, events.last] }
-    guard let first = stamps.min(by: { $0.position < $1.position }),
-      let last = stamps.max(by: { $0.position < $1.position })
-    else { return Evidence() }
+    guard let events = countsEveryEvent ? wait.steps : wait.shownSteps else { return Evidence() }
+    let last = events.last
     // Another file may have another clock.
-    let begin = wait.since.position.file == last.position.file ? wait.since : first
-    var evidence = Evidence(last: last.position)
-    if let events { evidence.count += events.count }
-    if let idle { evidence.count += idle.count }
+    let begin = wait.since.position.file == last.position.file ? wait.since : events.first
+    var evidence = Evidence(count: events.count, wholeCount: wait.stateCount, last: last.position)
     if begin.time.isKnown, last.time.isKnown { evidence.length = begin.bounds(to: last).least ?? .zero }
     // No timer of a real server fires so often, so the run has a simulated clock, of which timestamps say nothing.
     let exceedsRealTime = begin.bounds(to: last).most.map { $0 < .milliseconds(wait.skippedSteps) } ?? true
@@ -184,10 +179,9 @@ struct RunEnd {
     return evidence
   }
 
-  private func isLasting(_ evidence: Evidence, minimum: Int) -> Bool {
+  func isLasting(_ evidence: Evidence, minimum: Int) -> Bool {
     if let length = evidence.length { return evidence.count >= minimum && length >= Thresholds.stall }
-    let factor = steps.isPrinted ? 1 : Self.caution
-    return evidence.count >= minimum * factor
+    return evidence.wholeCount >= minimum || evidence.count >= minimum * Self.caution
   }
 
   /// Whether a follower has kept exchanging messages with its leader, as far as the trace can tell.
@@ -207,6 +201,8 @@ struct RunEnd {
   ///     node=c term=1 role=follower voted_for=a commit_index=1 last_applied=1 log=[1]
   private func lastingWait(_ wait: Wait, at place: Int) -> Wait? {
     switch wait.kind {
+    // No single server shows that, so `lastingVacancy` judges them together.
+    case .elect: return nil
     case .copy, .copyFromAnyLeader:
       guard isKnownToFollow(wait, at: place) else { return nil }
       if keepsFollowing(wait, at: place) { return wait }
@@ -260,7 +256,7 @@ struct RunEnd {
   private func isApplyOverdue(_ wait: Wait, at place: Int) -> Bool {
     let evidence = evidence(of: wait, at: place)
     if let length = evidence.length {
-      let isStated = wait.shownSteps != nil || steps.isPrinted
+      let isStated = wait.shownSteps != nil
       let minimum = isStated ? Self.statementMinimum : Self.patience
       return length >= Thresholds.step && evidence.count >= minimum
     }
@@ -275,16 +271,13 @@ struct RunEnd {
     let elections = steps.elections
     var count = elections.count(reaching: steps.quorum)
     let hasNeverHadLeader = elections.ledTerm == .zero
-    if steps.isPrinted, hasNeverHadLeader { count = max(count, elections.count(contestedBy: steps.quorum)) }
-    return isLasting(Evidence(count: count, length: elections.lines?.length), minimum: Self.patience)
-  }
-}
-
-extension Wait {
-  /// Whether a line of the waiting server comes after the one from which the step is due.
-  fileprivate func precedes(_ line: SourcePosition) -> Bool {
-    if line.file == since.position.file { return line > since.position }
-    if let time = line.time, let begin = since.time.value { return time > begin }
-    return ownLine.map { line > $0 } ?? true
+    let showsNetwork = steps.showsMessages || elections.showsReplies
+    if hasNeverHadLeader, !showsNetwork, test.cutLinks.isEmpty {
+      count = max(count, elections.count(contestedBy: steps.quorum))
+    }
+    // A simulator that delivers messages at random also fires timers at random.
+    let evidence = Evidence(
+      count: count, wholeCount: showsNetwork ? 0 : count, length: elections.lines?.length)
+    return isLasting(evidence, minimum: Self.patience)
   }
 }

@@ -37,6 +37,8 @@ struct Standing {
   private(set) var latest: Stamp?
   /// The values that the latest line shows.
   private(set) var shown: Values = []
+  /// Whether one of its states has had a role, so that a state without one does not continue the earlier role.
+  private var statesRoles = false
   /// The lines that show it before the first election.
   private(set) var stepsInTermZero = 0
   /// Its steps before the first election that have no line.
@@ -59,7 +61,7 @@ struct Standing {
       if waits[place].index == index { return }
       waits.remove(at: place)
     }
-    if let index { waits.append(Wait(kind, at: index, since: stamp, ownLine: latest?.position)) }
+    if let index { waits.append(Wait(kind, at: index, since: stamp)) }
   }
 
   /// Whether its log certainly lacks an entry of the leader's.
@@ -92,10 +94,8 @@ struct Standing {
 
   /// Takes in one of its lines, and returns the values that it changes.
   ///
-  /// - Parameters:
-  ///   - carriesLog: whether every change of the log has a line, so that the log is known in the next term.
-  ///   - isPrinted: whether the line is a program's print, in which a state without a role may be asking for pre-votes.
-  mutating func consider(_ event: TraceEvent, _ stamp: Stamp, carriesLog: Bool, isPrinted: Bool) -> Values {
+  /// - Parameter carriesLog: whether every change of the log has a line, so that the log is known in the next term.
+  mutating func consider(_ event: TraceEvent, _ stamp: Stamp, carriesLog: Bool) -> Values {
     let before = (
       term: term, role: role, vote: vote, last: lastIndex, lastTerm: lastTerm, commit: commit,
       applied: applied
@@ -106,7 +106,10 @@ struct Standing {
     if state.currentTerm == .known(.zero) { stepsInTermZero += 1 }
     if term == .zero { skippedInTermZero += Int(event.skippedSteps) }
     followLock(event, stamp)
-    if isPrinted, event.name == .observed, state.currentTerm.isKnown { role = nil }
+    if event.name == .observed, state.currentTerm.isKnown {
+      if statesRoles { role = nil }
+      if state.role.isKnown { statesRoles = true }
+    }
     if state.moment == .before { observe(state, carriesLog: carriesLog) }
     follow(event.kind, carriesLog: carriesLog)
     if state.moment == .after {
@@ -153,6 +156,7 @@ struct Standing {
   private mutating func observe(_ state: Observation, carriesLog: Bool) {
     if let new = state.currentTerm.value { enter(new, carriesLog: carriesLog) }
     role = state.role.value ?? role
+    if state.currentTerm.isKnown, state.role.isKnown { shown.insert(.office) }
     if case .known(let candidate) = state.votedFor { vote = candidate }
     if let index = state.lastLogIndex.value {
       endLog(at: index, in: state.lastLogTerm.value ?? (index == lastIndex ? lastTerm : nil))
@@ -221,5 +225,13 @@ struct Standing {
     if case .appendEntriesResponse(let response) = message.body, response.success == .known(true) {
       acknowledged = max(acknowledged, response.matchIndex.value ?? .zero)
     }
+  }
+}
+
+extension TraceEvent {
+  /// Whether the line has its server's term, its role and a position in its log, which a program records once per step.
+  var showsState: Bool {
+    let showsPosition = observation.lastLogIndex.isKnown || observation.commitIndex.isKnown
+    return observation.currentTerm.isKnown && observation.role.isKnown && showsPosition
   }
 }

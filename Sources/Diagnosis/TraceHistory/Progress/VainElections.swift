@@ -29,7 +29,8 @@ struct VainElections {
   /// The first and the latest line in a later term.
   private(set) var lines: Repetition?
   private var rounds: [Term: Round] = [:]
-  private var showsReplies = false
+  /// Whether the trace shows the replies that a candidate receives.
+  private(set) var showsReplies = false
 
   var candidates: Set<ServerID> { Set(rounds.values.flatMap(\.candidates)) }
 
@@ -45,6 +46,9 @@ struct VainElections {
     guard standing.term > ledTerm else { return }
     lines.addOrBegin(stamp)
     if standing.role == .candidate {
+      // A candidate that has followed in this term only asks for pre-votes for the next one.
+      let hasFollowed = rounds[standing.term]?.followers.keys.contains(standing.server) == true
+      if hasFollowed, standing.vote != standing.server { return }
       rounds[standing.term, default: Round()].candidates.insert(standing.server)
     } else if standing.role == .follower {
       rounds[standing.term, default: Round()].followers.updateValue(standing.vote, forKey: standing.server)

@@ -3,6 +3,8 @@ import TraceEvents
 /// The steps that a server has taken without the one that is due.
 struct Wait {
   enum Kind {
+    /// The latest term has no leader, and the server is in it.
+    case elect
     /// A follower in the leader's term lacks an entry of the leader.
     case copy
     /// The same, summed over all leaderships since its log last changed.
@@ -17,6 +19,7 @@ struct Wait {
     /// The value that the step would change.
     var value: Standing.Values {
       switch self {
+      case .elect: .office
       case .copy, .copyFromAnyLeader: .log
       case .commit, .learn: .commit
       case .apply: .applied
@@ -31,30 +34,33 @@ struct Wait {
   let index: LogIndex
   /// The line of any server from which the step is due.
   let since: Stamp
-  /// The server's own latest line at that moment.
-  let ownLine: SourcePosition?
   private(set) var steps: Repetition?
   /// The same, up to the last one that shows the value.
   private(set) var shownSteps: Repetition?
+  /// How many of those lines have a state, and so are whole steps.
+  private(set) var stateCount = 0
   /// The steps between those that changed nothing and have no line.
   private(set) var skippedSteps = 0
+  /// Whether the server has asked for votes or pre-votes, or may have.
+  var mayHaveCampaigned = false
   /// The server's replies that have reached the leader.
   var replies = 0
   /// The latest different values of the leader's nextIndex.
   private var probes: [LogIndex] = []
 
-  init(_ kind: Kind, at index: LogIndex, since: Stamp, ownLine: SourcePosition?) {
+  init(_ kind: Kind, at index: LogIndex, since: Stamp) {
     self.kind = kind
     self.index = index
     self.since = since
-    self.ownLine = ownLine
   }
 
-  mutating func addStep(_ stamp: Stamp, showing values: Standing.Values, after skipped: Int) {
+  mutating func addStep(_ stamp: Stamp, showing values: Standing.Values, isState: Bool, after skipped: Int) {
     // The steps before the first line may precede the wait.
     if steps != nil { skippedSteps += skipped }
     steps.addOrBegin(stamp)
-    if values.contains(kind.value) { shownSteps = steps }
+    guard values.contains(kind.value) else { return }
+    shownSteps = steps
+    if isState { stateCount += 1 }
   }
 
   /// Takes in the leader's nextIndex, and returns whether the leader is still going back to find a matching entry.
@@ -67,8 +73,8 @@ struct Wait {
   }
 
   /// The same wait, restarted at a line.
-  func renewed(at stamp: Stamp, ownLine: SourcePosition?) -> Wait {
-    var wait = Wait(kind, at: index, since: stamp, ownLine: ownLine)
+  func renewed(at stamp: Stamp) -> Wait {
+    var wait = Wait(kind, at: index, since: stamp)
     wait.probes = probes
     return wait
   }

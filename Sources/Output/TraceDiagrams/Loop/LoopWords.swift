@@ -30,6 +30,7 @@ struct LoopWords {
     case .leaderSilent: "\(n) sends nothing to \(peer)"
     case .applyStalled: "\(n) does not apply entry \(due)"
     case .noLeaderElected: "no election is won"
+    case .noElectionStarted: "no server enters a new term"
     case .entryNotCopied, .entryNotCommitted, .commitNotLearned, .lockHeld: "\(n) \(mistake)"
     }
   }
@@ -57,6 +58,7 @@ struct LoopWords {
     case .unanswered: "never answers"
     case .lockHeld: "never releases its lock"
     case .noElection: "starts no election" + length
+    case .noElectionStarted: "enters no new term" + length
     case .leaderSilent: "sends no heartbeat" + length
     }
   }
@@ -73,6 +75,11 @@ struct LoopWords {
       return (
         "A connected quorum elects a leader. Here:",
         ["\(words.few(failure.voters)) entered new terms", "no server wins up to term \(failure.term)"]
+      )
+    case .noElectionStarted:
+      return (
+        "\(n) must start an election:",
+        ["term \(failure.term) has no leader", "\(words.few(failure.voters)) keep running"]
       )
     case .entryNotCopied:
       return (

@@ -89,7 +89,7 @@ package struct LoopRecorder {
     case .commitIgnored: .accepted
     case .entryNotApplied: failure.peer == nil ? .sent(to: nil, nil) : .accepted
     case .unanswered: .unanswered
-    case .noElection, .leaderSilent, .applyStalled, .lockHeld: .silence
+    case .noElection, .noElectionStarted, .leaderSilent, .applyStalled, .lockHeld: .silence
     case .noLeaderElected, .entryNotCopied, .entryNotCommitted, .commitNotLearned: .silence
     }
   }

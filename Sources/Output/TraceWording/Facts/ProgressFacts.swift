@@ -11,6 +11,7 @@ extension ProgressFailure: WordedFact {
     return switch kind {
     case .noLeaderElected:
       isProbable ? "the cluster has no leader" : "the cluster has no leader, and its elections keep failing"
+    case .noElectionStarted: "the cluster has no leader, and no server starts a new term"
     case .entryNotCopied: "\(all) \(doNot) catch up with leader \(other)"
     case .entryNotCommitted: "the commit index of leader \(who) stopped advancing"
     case .commitNotLearned: "\(all) \(doNot) learn what leader \(other) has committed"
@@ -54,6 +55,7 @@ extension ProgressFailure: WordedFact {
     let again = count > 1 ? " This happened \(words.times(count))." : ""
     switch kind {
     case .noLeaderElected: return sentenceAboutElections(words)
+    case .noElectionStarted: return sentenceAboutVacancy(words)
     case .entryNotCopied: return sentenceAboutCopy(words)
     case .entryNotCommitted: return sentenceAboutCommit(words)
     case .commitNotLearned: return sentenceAboutLearning(words)
@@ -146,7 +148,7 @@ extension ProgressFailure: WordedFact {
     case .noLeaderElected: "a quorum of servers that reach each other elects a leader (Raft §5.2)"
     case .entryNotCopied: "a leader retries until every follower stores all its entries (Raft §5.3)"
     case .unanswered, .lockHeld: "a server responds to every RPC (Raft §5.1, Figure 2)"
-    case .noElection:
+    case .noElection, .noElectionStarted:
       "a server starts an election when its election timeout elapses, even if it is already a candidate (Raft §5.2, Figure 2)"
     case .voteRefused:
       "a server that has not voted in the term votes for a candidate whose log is at least as up-to-date (Raft §5.4.1, Figure 2)"
@@ -188,6 +190,8 @@ extension ProgressFailure: WordedFact {
   private var hintAboutCode: String {
     switch kind {
     case .noLeaderElected: hintAboutElections
+    case .noElectionStarted:
+      "Check that the election timer is restarted after it fires and when a leader steps down. With pre-votes, unless the test separates these servers, check that a failed round is repeated and that a server without a leader grants them."
     case .entryNotCopied: hintAboutCopy
     case .entryNotCommitted: hintAboutCommit
     case .commitNotLearned: hintAboutLearning

@@ -1,4 +1,4 @@
-import RaftTraceChecker
+package import RaftTraceChecker
 import TraceFormat
 
 /// The words for the first of the five steps that is due when a run ends.
@@ -13,6 +13,7 @@ extension ProgressFailure {
     let stuck = "\(words.name(server)) is \(probably)stuck"
     return switch kind {
     case .noLeaderElected: isProbable ? "it ends without a leader" : "no leader is elected"
+    case .noElectionStarted: isProbable ? "it ends without a leader" : "it stalls without a leader"
     case .entryNotCopied where waiting.count > 1: "\(words.few(waiting)) are \(probably)stuck"
     case .entryNotCopied: shown == .zero ? "\(stuck) with an empty log" : "\(stuck) at entry \(shown)"
     case .entryNotCommitted, .commitNotLearned, .commitStalled, .commitIgnored:
@@ -37,6 +38,11 @@ extension ProgressFailure {
     let campaign = waiting.count == 1 ? "campaigns" : "campaign"
     let idle = peer.map { " \(words.name($0)) has a more up-to-date log, but never campaigns." } ?? ""
     return "From this line on, \(words.few(waiting)) \(campaign), but no server wins in \(terms).\(idle)"
+  }
+
+  func sentenceAboutVacancy(_ words: StatisticsSentences) -> String {
+    "From this line on, term \(term) has no leader, although \(words.few(voters)) keep running. "
+      + "\(words.name(server)) stays in that term\(persistence(words))."
   }
 
   func sentenceAboutCopy(_ words: StatisticsSentences) -> String {
@@ -115,5 +121,16 @@ extension ProgressFailure {
   var hintAboutLearning: String {
     "\(check(unless: "stops this server or cuts it off")) that heartbeats carry leaderCommit, and that a follower uses it even if a request has no entries."
       + (peerLastIndex == nil ? " No line shows its log, so it may instead lack the entry." : "")
+  }
+}
+
+extension ClusterWarning {
+  /// What does not happen, from which line on, and where to look; nil unless the warning is about a missing step.
+  package func stallInBrief(_ words: StatisticsSentences) -> String? {
+    guard let missingStep else { return nil }
+    let symbols = words.sentences.symbols
+    let line = LinePlaces(symbols).location(missingStep.lines[0], isNamed: true)
+    let place = symbols.isUnnamed(group) ? line : "group \(words.sentences.name(group)), \(line)"
+    return "\(title(words)) (\(place)). \(missingStep.hint)"
   }
 }

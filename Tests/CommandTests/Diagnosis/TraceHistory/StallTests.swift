@@ -146,6 +146,86 @@ struct StallTests {
     try expectNoStall(Self.opening + alone.joined())
   }
 
+  /// From line 11 on, no server leads.
+  private static let resigned = opening + follower("a", log: 1, commit: 1)
+  private static let idle = ["a", "b", "c"].map { follower($0, log: 1, commit: 1) }
+
+  @Test("Followers that never campaign, unless their timeouts may still be running or a majority has stopped")
+  func vacancy() throws {
+    let all = Self.idle.joined()
+    try expectStall(
+      Self.resigned + Self.rounds(40, all), "it stalls without a leader", "> run.log:11", "election timer")
+    try expectNoStall(Self.resigned + Self.rounds(20, all))
+    try expectNoStall(Self.resigned + Self.rounds(100, Self.idle[1]))
+    let campaign = Self.state("b", "candidate", term: 2, vote: "b", log: [1], commit: 1)
+    try expectNoStall(Self.resigned + Self.rounds(40, all) + campaign)
+  }
+
+  private static func observed(_ server: String, as role: String) -> String {
+    #"{"event":"observed","server":"\#(server)","after":{"currentTerm":1,"role":"\#(role)","commitIndex":0}}"#
+      + "\n"
+  }
+
+  /// A native trace in which a resigns, and all servers then take 40 steps in one role.
+  private static func leaderless(as role: String) -> String {
+    let header = #"{"format":"raft-trace","version":9,"kind":"test"}"# + "\n"
+    let round = ["a", "b", "c"].map { observed($0, as: role) }.joined()
+    return header + observed("a", as: "leader") + observed("a", as: "follower") + rounds(40, round)
+  }
+
+  @Test(
+    "Servers that ask for pre-votes may be cut off, and are blamed only for a failed test",
+    arguments: ["preCandidate", "candidate"])
+  func preVotes(role: String) throws {
+    let run = Self.leaderless(as: role)
+    let passing = try check(run).text
+    #expect(passing.hasPrefix("CONFORMS") && !passing.contains("without a leader"), "\(passing)")
+    let report = try check(run + #"{"directive":"testFailed","name":"TestElect"}"# + "\n").text
+    #expect(report.contains("The probable cause is that the cluster has no leader"), "\(report)")
+  }
+
+  @Test("Servers that the tester has separated need not elect a leader", arguments: [true, false])
+  func separated(isCut: Bool) throws {
+    let links = [("a", "b"), ("a", "c"), ("b", "a"), ("b", "c"), ("c", "a"), ("c", "b")]
+    let cuts = links.map {
+      #"{"directive":"link","server":"\#($0.0)","other":"\#($0.1)","state":"down"}"# + "\n"
+    }
+    let report = try check(Self.leaderless(as: "follower") + (isCut ? cuts.joined() : "")).text
+    #expect(report.contains("stalls without a leader") != isCut, "\(report)")
+  }
+
+  @Test("A converted run has the stall of its prints")
+  func converted() throws {
+    let sandbox = try Sandbox()
+    try sandbox.write(Self.withoutC + Self.rounds(12, Self.idle[2]), to: "run.log")
+    let outcome = try sandbox.run("raft-trace convert run.log -o run.ndjson && raft-trace check run.ndjson")
+    #expect(outcome.output.contains("safe, but c is stuck at entry 1"), "\(outcome)")
+  }
+
+  @Test("A stall is shown beside a wrong vote that has elected nobody")
+  func besideViolation() throws {
+    let election = [
+      Self.state("c", "candidate", term: 2, vote: "c", log: [1], commit: 1),
+      Self.state("b", "follower", term: 2, vote: "c", log: [1, 1], commit: 2),
+      Self.state("b", "candidate", term: 3, vote: "b", log: [1, 1], commit: 2),
+      Self.state("a", "follower", term: 3, vote: "b", log: [1, 1], commit: 2),
+      Self.state("b", "leader", term: 3, vote: "b", log: [1, 1], commit: 2),
+    ]
+    let behind = Self.rounds(12, Self.state("c", "follower", term: 3, vote: "b", log: [1], commit: 1))
+    let report = try check(Self.withoutC + election.joined() + behind, "--every-step")
+    #expect(report.status == 1 && report.text.contains("Also stalled: c does not catch up"), "\(report)")
+  }
+
+  @Test("A stall that follows from a wrong step is no second bug")
+  func afterViolation() throws {
+    let beyondLog = Self.rounds(14, Self.follower("c", log: 1, commit: 2))
+    let run = Self.withoutC + Self.leader(log: 3, commit: 2) + beyondLog
+    let report = try check(run, "--every-step --json")
+    let screen = try check(run, "--every-step")
+    #expect(report.text.contains("FollowerStuck"), "\(report)")
+    #expect(screen.status == 1 && !screen.text.contains("Also stalled"), "\(screen)")
+  }
+
   @Test(
     "A failed test gets the first due step as its probable cause, and its reason is quoted",
     arguments: [

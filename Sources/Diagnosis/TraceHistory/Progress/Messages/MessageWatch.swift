@@ -244,7 +244,7 @@ struct MessageWatch {
     case .staleLeader: return failure.lastsToEnd
     case .unanswered, .nextIndexStuck, .slowBackoff, .snapshotRepeated, .entriesRejected, .entriesNotSent,
       .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored, .applyStalled, .entryNotApplied,
-      .noLeaderElected, .entryNotCopied, .entryNotCommitted, .commitNotLearned, .lockHeld:
+      .noLeaderElected, .noElectionStarted, .entryNotCopied, .entryNotCommitted, .commitNotLearned, .lockHeld:
       return true
     }
   }

@@ -39,9 +39,9 @@ extension WarningKind {
 }
 
 extension ProgressFailure {
-  var warningKind: WarningKind {
+  package var warningKind: WarningKind {
     switch kind {
-    case .noLeaderElected: .leaderless
+    case .noLeaderElected, .noElectionStarted: .leaderless
     case .entryNotCopied: .followerStuck
     case .entryNotCommitted, .commitNotLearned: .commitStalled
     case .lockHeld: .lockHeld

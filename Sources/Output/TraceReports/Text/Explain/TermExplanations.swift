@@ -106,7 +106,8 @@ enum TermExplanations {
       name: "stall", sentence: "a step that is due when a run ends, and does not happen",
       paragraphs: [
         "check names the first of five steps that is due: elect, copy, commit, learn and apply. The first line then says “CONFORMS – safe, but …”, and --fail-on step fails.",
-        "A server is stuck if it takes 10 more steps without the one that is due, over 0.5 s if the lines have timestamps. Native events without timestamps need 30. With timestamps, a state machine is stuck after 1 s.",
+        "A server is stuck if it takes 10 more steps without the one that is due, over 0.5 s if the lines have timestamps. A line with its state is a step, even if nothing has changed. Without timestamps, 30 other events count as much. With timestamps, a state machine is stuck after 1 s.",
+        "If no term rises while a quorum runs without a leader, a follower is stuck after 30 steps, or after 6 s. A server that asks for pre-votes may be cut off.",
         "A program may also print at each tick of its timer. A server must then take three times the steps that preceded the first election.",
         "If the trace shows replies, they must keep reaching the leader. Without messages, a follower whose replies are lost looks stuck.",
         "A leader whose nextIndex is still falling makes progress. A printed nextIndex or matchIndex also narrows the hint.",

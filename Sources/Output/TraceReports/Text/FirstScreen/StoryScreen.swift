@@ -116,6 +116,9 @@ struct StoryScreen {
     let harm = limits.showsContext ? story.harm : nil
     if let damage = harm ?? (isShort ? nil : story.damage) { page.labelled("Damage:", damage) }
     if let advice = story.advice { page.labelled("Hint:", advice) }
+    if let stall = frame.diagnosis.stallBesideFault(in: frame.report)?.stallInBrief(frame.words) {
+      page.labelled("Also stalled:", stall)
+    }
     if isShort, isViolation { return writeHarmToClients(in: story, to: &page) }
     if !story.alsoViolated.isEmpty {
       page.flow(

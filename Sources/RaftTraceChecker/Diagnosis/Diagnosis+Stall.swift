@@ -1,0 +1,48 @@
+extension Diagnosis {
+  /// The stall at the end of a run that none of its wrong steps can explain, and that so points to a second bug.
+  package func stallBesideFault(in report: CheckReport) -> ClusterWarning? {
+    let suspected = report.suspicion?.faulty
+    guard let group = story?.group ?? suspected?.group else { return nil }
+    let blamed = story?.wrongStep ?? suspected?.step
+    let refuted = report.conformance?.refutations ?? []
+    return warnings.first { warning in
+      guard let stall = warning.missingStep, stall.lastsToEnd, !stall.isProbable else { return false }
+      let violations = report.violations.filter { $0.group == warning.group }
+      let refutations = refuted.filter { $0.group == warning.group }
+      let isViolated = warning.group == group || !violations.isEmpty || !refutations.isEmpty
+      // After damage, correct servers may wait forever.
+      if isViolated, !report.damage.isEmpty { return false }
+      let steps = (warning.group == group ? blamed.asList : []) + violations.flatMap(\.wrongLines)
+      return !(steps + refutations.map(\.witness)).contains(where: stall.mayFollow)
+    }
+  }
+}
+
+extension Violation {
+  /// The line that is to blame, or else all that prove it.
+  fileprivate var wrongLines: [Witness] {
+    let blamed = witnesses.filter { $0.position == firstUnexplained }
+    return blamed.isEmpty ? witnesses : blamed
+  }
+}
+
+extension ProgressFailure {
+  /// Whether a wrong step that did no damage may have caused it.
+  fileprivate func mayFollow(from step: Witness) -> Bool {
+    let isAboutElections = warningKind.category == .noLeader
+    // A vote only decides who leads, and any leader must replicate.
+    if step.statement.isAboutVotes { return isAboutElections }
+    let involved = [server] + peer.asList + waiting + voters
+    return involved.contains(step.server)
+  }
+}
+
+extension Statement {
+  fileprivate var isAboutVotes: Bool {
+    switch self {
+    case .becameCandidate, .voted, .votedForNobody, .votedForIs, .countedVote, .candidateLog: true
+    case .sent(let message): [.requestVoteRequest, .requestVoteResponse].contains(message.body.type)
+    default: false
+    }
+  }
+}
