@@ -32,6 +32,8 @@ extension ProgressFailure {
     let isAboutElections = warningKind.category == .noLeader
     // A vote only decides who leads, and any leader must replicate.
     if step.statement.isAboutVotes { return isAboutElections }
+    // A wrong configuration concerns every server.
+    if case .configurationIs = step.statement { return true }
     let involved = [server] + peer.asList + waiting + voters
     return involved.contains(step.server)
   }
