@@ -36,9 +36,6 @@ extension ServerAlignment {
   }
 
   private func differingColumns(_ states: Sides<ComparedState>) -> [ComparedColumn] {
-    func differ<Value: Equatable>(_ a: Observed<Value>, _ b: Observed<Value>) -> Bool {
-      a.isKnown && b.isKnown && a != b
-    }
     // All server fields are translated alike, so this bit also serves for the leader.
     let bit = ComparedField.votedFor.bit
     func servers(_ side: ComparedSide, _ server: Observed<ServerID?>) -> Observed<UInt64> {
@@ -48,12 +45,12 @@ extension ServerAlignment {
     let b = states.b
     return ComparedColumn.allCases.filter { column in
       switch column {
-      case .role: differ(a.role, b.role)
-      case .term: differ(Observed(a.shown.term.lowerBound), Observed(b.shown.term.lowerBound))
-      case .votedFor: differ(servers(.a, a.votedFor), servers(.b, b.votedFor))
-      case .leader: differ(servers(.a, a.leader), servers(.b, b.leader))
-      case .log: differ(a.lastLogIndex, b.lastLogIndex) || differ(a.lastLogTerm, b.lastLogTerm)
-      case .commitIndex: differ(a.commitIndex, b.commitIndex)
+      case .role: a.role.differs(from: b.role)
+      case .term: Observed(a.shown.term.lowerBound).differs(from: Observed(b.shown.term.lowerBound))
+      case .votedFor: servers(.a, a.votedFor).differs(from: servers(.b, b.votedFor))
+      case .leader: servers(.a, a.leader).differs(from: servers(.b, b.leader))
+      case .log: a.lastLogIndex.differs(from: b.lastLogIndex) || a.lastLogTerm.differs(from: b.lastLogTerm)
+      case .commitIndex: a.commitIndex.differs(from: b.commitIndex)
       }
     }
   }
@@ -63,8 +60,7 @@ extension ServerAlignment {
       let batches = Sides(a: histories.a.event(a).kind.entries, b: histories.b.event(b).kind.entries)
       return FieldDifference(field: field, values: batches.map { .entries($0) })
     }
-    return FieldDifference(
-      field: field, values: agreement.values(of: field, a, b).map { ComparedValue($0, of: field) })
+    return FieldDifference(field: field, values: agreement.values(of: field, a, b))
   }
 
   mutating func reportStretches(from start: Int) {

@@ -11,6 +11,8 @@ struct ServerAlignment {
   private(set) var leftOut: [ComparisonReport.LeftOut] = []
   /// The fields that any compared event of a side shows.
   private(set) var shownFields = Sides<FieldSet>(a: [], b: [])
+  /// The fields that some pair of equal events was not compared by.
+  private(set) var uncomparedFields: FieldSet = []
   /// The kinds of the compared events of a side.
   private(set) var shownEvents = Sides<Set<EventName>>(a: [], b: [])
 
@@ -38,7 +40,10 @@ struct ServerAlignment {
     let a = events.a
     let b = events.b
     var start = 0
-    while start < min(a.count, b.count), agreement.agrees(a[start], b[start]) { start += 1 }
+    while start < min(a.count, b.count), agreement.agrees(a[start], b[start]) {
+      uncomparedFields = uncomparedFields.union(agreement.uncompared(a[start], b[start]))
+      start += 1
+    }
     result.equalCount = start
     if start > 0 {
       result.lastEqual = Sides(
@@ -86,7 +91,7 @@ struct ServerAlignment {
       let history = histories[side]
       shownEvents[side] = chosen.filter { names[side][$0] != nil }
       events[side] = (0..<history.count).filter { chosen.contains(history.shape($0).name) }
-      shownFields[side] = events[side].reduce([]) { $0.union(history.record($1).mask) }
+      shownFields[side] = events[side].reduce(history.entryFields) { $0.union(history.record($1).mask) }
     }
   }
 }

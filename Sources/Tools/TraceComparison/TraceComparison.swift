@@ -27,11 +27,11 @@ package struct TraceComparison {
     report.eventCount = sides.map(\.eventCount)
     report.eventsWithoutRoom = sides.map(\.eventsWithoutRoom)
     report.payloadsAreCompared = comparesPayloads
-    report.payloadsAreShown = !sides.a.payloads.hashes.isEmpty && !sides.b.payloads.hashes.isEmpty
     let pairing = ServerPairing(sides.map(\.symbols), shown: sides.map(\.servers), renames: options.renames)
     report.isPairedByOrder = pairing.isByOrder
     let translations = SideTranslation.pair(sides.map(\.symbols), pairing)
     var shownFields = Sides<FieldSet>(a: [], b: [])
+    var uncomparedFields: FieldSet = []
     var shownEvents = Sides<Set<EventName>>(a: [], b: [])
     // An alignment is large, and a store of many groups has one for each server of each.
     var diverging: [ServerAlignment] = []
@@ -43,6 +43,7 @@ package struct TraceComparison {
       server.align(number: number)
       report.servers.append(server.result)
       report.leftOut += server.leftOut
+      uncomparedFields = uncomparedFields.union(server.uncomparedFields)
       for side in ComparedSide.allCases {
         shownFields[side] = shownFields[side].union(server.shownFields[side])
         shownEvents[side].formUnion(server.shownEvents[side])
@@ -51,6 +52,13 @@ package struct TraceComparison {
     }
     report.ownFields = ownFields(among: shownFields)
     report.ownEvents = ownEvents(among: shownEvents)
+    report.ignoredFields = shownFields.a.union(shownFields.b).intersection(options.ignoredFields).names
+    let payloads = FieldSet.payloads.subtracting(options.ignoredFields)
+    report.payloadsAreShown = shownFields.a.intersection(shownFields.b).intersection(payloads) != []
+    if diverging.isEmpty {
+      let own = report.ownFields.a + report.ownFields.b
+      report.partlyComparedFields = uncomparedFields.names.filter { !own.contains($0) }
+    }
     order(diverging, translations, &report)
     report.verdict = verdict(report)
     return report
@@ -81,9 +89,9 @@ package struct TraceComparison {
 
   private func ownFields(among shown: Sides<FieldSet>) -> Sides<[String]> {
     func names(_ side: ComparedSide) -> [String] {
-      let own = shown[side].intersection(fields).subtracting(shown[side.other]).fields.map(\.name)
-      let common = Set(shown[side.other].fields.map(\.name))
-      return own.reduce(into: []) { if !$0.contains($1), !common.contains($1) { $0.append($1) } }
+      let own = shown[side].subtracting(.never).subtracting(options.ignoredFields).names
+      let common = Set(shown[side.other].names)
+      return own.filter { !common.contains($0) }
     }
     return Sides(a: names(.a), b: names(.b))
   }

@@ -130,6 +130,10 @@ package struct ComparisonJSON {
     }
     write(report.ownFields, as: "onlyInFields", to: &writer)
     write(report.ownEvents.map { $0.map(\.rawValue) }, as: "onlyInEvents", to: &writer)
+    if !report.ignoredFields.isEmpty { writer.member("ignoredFields", report.ignoredFields) }
+    if !report.partlyComparedFields.isEmpty {
+      writer.member("partlyComparedFields", report.partlyComparedFields)
+    }
     writer.member("comparesPayloads", report.payloadsAreCompared)
     writer.member("pairsByOrder", report.isPairedByOrder)
     write(report.eventsWithoutRoom, as: "eventsWithoutRoom", to: &writer)

@@ -61,7 +61,7 @@ struct DivergenceOrder {
     func add(_ word: UInt64) { hash = (hash ^ word &* 0x9e37_79b9_7f4a_7c15) &* 0x100_0000_01b3 }
     // The low byte is the message type; the high byte, sent or received, must not count.
     add(UInt64(record.shape & 0xff))
-    var rest = record.mask.subtracting(.observation).subtracting(.never).bits
+    var rest = record.mask.subtracting(.observation).subtracting(.volatile).subtracting(.never).bits
     add(rest)
     while rest != 0 {
       let bit = rest & (~rest &+ 1)

@@ -1,3 +1,5 @@
+import TraceEvents
+
 /// Decides whether an event of A may be the same as one of B: no value that both show differs.
 struct EventAgreement {
   let histories: Sides<ServerHistory>
@@ -23,17 +25,33 @@ struct EventAgreement {
     return result
   }
 
-  /// The values of a field that both events show.
-  func values(of field: ComparedField, _ a: Int, _ b: Int) -> Sides<UInt64> {
-    Sides(
-      a: histories.a.words[histories.a.record(a).place(of: field.bit)],
-      b: histories.b.words[histories.b.record(b).place(of: field.bit)])
+  /// The fields that were not compared in two events that agree, because only one shows them, or at another moment.
+  func uncompared(_ a: Int, _ b: Int) -> FieldSet {
+    let left = histories.a.record(a)
+    let right = histories.b.record(b)
+    return left.mask.union(right.mask).intersection(fields).subtracting(compared(left, right))
+  }
+
+  /// The values of a field in which two events differ.
+  func values(of field: ComparedField, _ a: Int, _ b: Int) -> Sides<ComparedValue> {
+    let words = words(of: field, histories.a.record(a), histories.b.record(b))
+    return storedDifference(in: field, words) ?? words.map { ComparedValue($0, of: field) }
+  }
+
+  private func words(of field: ComparedField, _ left: EventRecord, _ right: EventRecord) -> Sides<UInt64> {
+    Sides(a: histories.a.words[left.place(of: field.bit)], b: histories.b.words[right.place(of: field.bit)])
+  }
+
+  @inline(__always)
+  private func compared(_ left: EventRecord, _ right: EventRecord) -> FieldSet {
+    let common = left.mask.intersection(right.mask).intersection(fields)
+    return left.isBefore == right.isBefore ? common : common.subtracting(.observation)
   }
 
   @inline(__always)
   private func differing(_ left: EventRecord, _ right: EventRecord, all: Bool) -> FieldSet {
-    var common = left.mask.intersection(right.mask).intersection(fields)
-    if left.isBefore != right.isBefore { common = common.subtracting(.observation) }
+    let stored = compared(left, right).intersection(.stored)
+    var common = compared(left, right).subtracting(.stored)
     var result: FieldSet = []
     while common.bits != 0 {
       let bit = common.bits & (~common.bits &+ 1)
@@ -48,7 +66,44 @@ struct EventAgreement {
       result.bits |= bit
       if !all { return result }
     }
+    guard stored.bits != 0 else { return result }
+    for field in stored.fields where storedDifference(in: field, words(of: field, left, right)) != nil {
+      result.insert(field)
+    }
     return result
+  }
+
+  /// The parts in which two stored values differ; nil if they agree, or if the field is not among `FieldSet.stored`.
+  private func storedDifference(in field: ComparedField, _ numbers: Sides<UInt64>) -> Sides<ComparedValue>? {
+    var states: Sides<VolatileState> {
+      Sides(a: histories.a.volatileStates[Int(numbers.a)], b: histories.b.volatileStates[Int(numbers.b)])
+    }
+    switch field {
+    case .log:
+      let logs = Sides(a: histories.a.logs[Int(numbers.a)], b: histories.b.logs[Int(numbers.b)])
+      return logs.a.firstDifference(from: logs.b, in: fields)?.map(ComparedValue.entry)
+    case .nextIndex: return difference(in: \.nextIndex, states.map(\.progress))
+    case .followersMatchIndex: return difference(in: \.matchIndex, states.map(\.progress))
+    case .votesGranted:
+      let voters = states.map { $0.votesGranted.value ?? [] }
+      let areEqual = Set(voters.a.map(translations.a.number)) == Set(voters.b.map(translations.b.number))
+      return areEqual ? nil : voters.map(ComparedValue.servers)
+    default: return nil
+    }
+  }
+
+  /// The first follower for which both sides show an index, and not the same.
+  private func difference(
+    in index: (FollowerProgress) -> Observed<LogIndex>, _ progress: Sides<[FollowerProgress]>
+  ) -> Sides<ComparedValue>? {
+    for a in progress.a {
+      let number = translations.a.number(of: a.follower)
+      guard let b = progress.b.first(where: { translations.b.number(of: $0.follower) == number }),
+        let left = index(a).value, let right = index(b).value, left != right
+      else { continue }
+      return Sides(a: .index(left, of: a.follower), b: .index(right, of: b.follower))
+    }
+    return nil
   }
 
   /// Whether the entries agree at each index that both show; complete batches must also start at one index.

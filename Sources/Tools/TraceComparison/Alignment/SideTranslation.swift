@@ -29,6 +29,9 @@ struct SideTranslation {
     return word
   }
 
+  /// The shared number of a server.
+  func number(of server: ServerID) -> UInt64 { servers[Int(server.rawValue)] }
+
   /// The fields whose values need a translation.
   static let fields = FieldSet.servers.union(.configurations).union(.names)
 

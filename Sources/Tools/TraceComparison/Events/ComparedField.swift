@@ -1,9 +1,14 @@
+import TraceEvents
+
 /// A field of an event that two traces are compared by, named as in the native format.
 ///
-/// One bit each in a `FieldSet`. The fields of the server's state come first, then those of the event.
+/// One bit each in a `FieldSet`. The fields of the server's state come first, then its volatile state, then the fields
+/// of the event. `ServerHistoryTests` fails if a stored property of an event has no field.
 package enum ComparedField: UInt8, CaseIterable, Sendable {
   case currentTerm, votedFor, role, leader, lastLogIndex, lastLogTerm, commitIndex, lastApplied
-  case durableIndex, snapshotIndex, stateHash, configuration
+  case durableIndex, snapshotIndex, stateHash, configuration, log
+
+  case nextIndex, followersMatchIndex, transferTarget, votesGranted
 
   case newRole, newLeader
   case candidate, campaignTerm, candidateLogIndex, candidateLogTerm
@@ -11,7 +16,7 @@ package enum ComparedField: UInt8, CaseIterable, Sendable {
   case prevLogIndex, prevLogTerm, count, leaderCommit, success, matchIndex, conflictIndex, conflictTerm
   case lastIncludedIndex, lastIncludedTerm, content, isDone, context, readIndex
   case members, index, entryTerm, payload, termAndVote, entries
-  case client, request, action, key, value, outcome, begin, end
+  case client, request, action, key, value, expected, outcome, readMethod, begin, end
   case trouble, peer, duration, detail
   /// The number of the state, if a line holds several states.
   case state
@@ -25,13 +30,8 @@ package enum ComparedField: UInt8, CaseIterable, Sendable {
     case .candidateLogIndex: "lastLogIndex"
     case .candidateLogTerm: "lastLogTerm"
     case .members: "configuration"
-    case .currentTerm, .votedFor, .role, .leader, .lastLogIndex, .lastLogTerm, .commitIndex, .lastApplied,
-      .durableIndex, .snapshotIndex, .stateHash, .configuration, .candidate, .from, .to,
-      .isLeadershipTransfer, .voteGranted, .prevLogIndex, .prevLogTerm, .count, .leaderCommit, .success,
-      .matchIndex, .conflictIndex, .conflictTerm, .lastIncludedIndex, .lastIncludedTerm, .content, .isDone,
-      .context, .readIndex, .index, .payload, .termAndVote, .entries, .client, .request, .action, .key,
-      .value, .outcome, .begin, .end, .trouble, .peer, .duration, .detail, .state:
-      "\(self)"
+    case .followersMatchIndex: "matchIndex"
+    default: "\(self)"
     }
   }
 
@@ -63,14 +63,25 @@ package struct FieldSet: Hashable, Sendable, BitwiseCopyable, ExpressibleByArray
   /// In the order of their declaration.
   package var fields: [ComparedField] { ComparedField.allCases.filter(contains) }
 
+  /// The names of the fields, each once.
+  var names: [String] { fields.map(\.name).uniqued }
+
   static let all = FieldSet(bits: .max)
   /// What an event shows of its server's state.
-  static let observation = FieldSet(bits: 1 << (UInt64(ComparedField.configuration.rawValue) + 1) - 1)
+  static let observation = FieldSet(bits: 1 << (UInt64(ComparedField.log.rawValue) + 1) - 1)
+  /// What a leader or a candidate knows about the other servers after an event.
+  static let volatile: FieldSet = [.nextIndex, .followersMatchIndex, .transferTarget, .votesGranted]
+  /// The fields whose word is the number of a value that the `ServerHistory` keeps.
+  static let stored: FieldSet = [.log, .nextIndex, .followersMatchIndex, .votesGranted]
   /// Timestamps, file positions and free text, which two runs never share.
   static let never: FieldSet = [.begin, .end, .duration, .detail, .state]
   /// The values that each run generates for itself, and their digests.
-  static let payloads: FieldSet = [.stateHash, .content, .context, .payload, .value, .client, .request]
-  static let servers: FieldSet = [.votedFor, .leader, .newLeader, .candidate, .from, .to, .peer]
+  static let payloads: FieldSet = [
+    .stateHash, .content, .context, .payload, .value, .expected, .client, .request,
+  ]
+  static let servers: FieldSet = [
+    .votedFor, .leader, .transferTarget, .newLeader, .candidate, .from, .to, .peer,
+  ]
   static let configurations: FieldSet = [.configuration, .members]
   static let names: FieldSet = [.client, .key, .detail]
 }

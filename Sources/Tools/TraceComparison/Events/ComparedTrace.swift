@@ -2,7 +2,7 @@ package import TraceEvents
 
 /// One side of a comparison: the events of each of its servers, kept in memory.
 ///
-/// An event takes about 100 bytes. Events beyond `wordMaximum` words are counted and reported, but not compared.
+/// An event takes about 100 bytes, and each new entry of a listed log about 40. Events beyond `wordMaximum` words are counted and reported, but not compared.
 package struct ComparedTrace {
   /// The most words of eight bytes that one side keeps: half a gigabyte, some five million events.
   package static let wordMaximum = 1 << 26
@@ -37,10 +37,12 @@ package struct ComparedTrace {
       return
     }
     histories[number].dialect = dialect
-    let before = histories[number].words.count
+    let before = histories[number].wordCount
+    let entryCount = histories[number].logs.entries.count
     histories[number].append(event, taker: &taker)
-    wordCount += histories[number].words.count - before
+    wordCount += histories[number].wordCount - before
     payloads.note(event.kind)
+    for entry in histories[number].logs.entries[entryCount...] { payloads.note(entry) }
   }
 
   private mutating func history(of server: ServerID, in group: GroupID) -> Int {
@@ -61,7 +63,6 @@ struct PayloadSample {
   private(set) var hashes: Set<UInt64> = []
 
   mutating func note(_ kind: EventKind) {
-    guard hashes.count < Self.maximum else { return }
     switch kind {
     case .entriesAppended(let batch): for entry in batch.entries { note(entry) }
     case .applied(let entry): note(entry)
@@ -73,7 +74,8 @@ struct PayloadSample {
     }
   }
 
-  private mutating func note(_ entry: LogEntry) {
+  mutating func note(_ entry: LogEntry) {
+    guard hashes.count < Self.maximum else { return }
     if let payload = entry.payload.value, payload != Self.empty { hashes.insert(payload.rawValue) }
   }
 

@@ -52,6 +52,11 @@ struct FieldTaker: FieldCoder {
   }
 
   mutating func code(_ entries: inout [LogEntry]) { self.entries = entries }
+
+  mutating func take(_ value: some WordCodable, as field: ComparedField) {
+    var taken = value
+    code(&taken, field)
+  }
 }
 
 /// Puts the known fields of a record into an event of its shape.

@@ -152,10 +152,12 @@ extension ClientOperation {
   fileprivate mutating func code(with coder: inout some FieldCoder) {
     coder.code(&client, .client)
     coder.code(&request, .request)
-    coder.code(&action, .action)
+    coder.code(&requested, .action)
     coder.code(&key, .key)
     coder.code(&value, .value)
+    coder.code(&expected, .expected)
     coder.code(&outcome, .outcome)
+    coder.code(&readMethod, .readMethod)
     coder.code(&index, .index)
   }
 }

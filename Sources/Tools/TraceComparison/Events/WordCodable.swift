@@ -64,9 +64,13 @@ extension WordCodable where Self: RawRepresentable<UInt8> {
 }
 
 extension Role: WordCodable {}
-extension ClientOperation.Action: WordCodable {}
 extension ClientOperation.Outcome: WordCodable {}
 extension Diagnostic.Topic: WordCodable {}
+
+extension ClientOperation.ReadMethod: WordCodable {
+  var word: UInt64 { UInt64(Self.allCases.prefix { $0 != self }.count) }
+  init(word: UInt64) { self = Self.allCases[Int(word)] }
+}
 
 extension WallTime: WordCodable {
   var word: UInt64 { UInt64(bitPattern: nanoseconds) }

@@ -10,6 +10,13 @@ package enum ComparedValue: Hashable, Sendable {
   case hash(PayloadHash)
   case name(NameID)
   case entries([LogEntry])
+  /// The first entry in which two logs differ.
+  case entry(LogEntry)
+  /// A leader's index for one follower.
+  case index(LogIndex, of: ServerID)
+  case servers([ServerID])
+  /// The name of a case of an enum.
+  case word(String)
 }
 
 extension ComparedValue {
@@ -20,9 +27,12 @@ extension ComparedValue {
       case _ where FieldSet.servers.contains(field): .server(ServerID?(word: word))
       case _ where FieldSet.configurations.contains(field): .configuration(ConfigurationID(word: word))
       case _ where FieldSet.names.contains(field): .name(NameID(word: word))
-      case .stateHash, .content, .context, .payload, .value: .hash(PayloadHash(word))
+      case .stateHash, .content, .context, .payload, .value, .expected: .hash(PayloadHash(word))
       case .role, .newRole: .role(Role(word: word))
       case .isLeadershipTransfer, .voteGranted, .success, .isDone, .termAndVote: .flag(Bool(word: word))
+      case .action: .word("\(ClientAction(word: word))")
+      case .outcome: .word("\(ClientOperation.Outcome(word: word))")
+      case .readMethod: .word(ClientOperation.ReadMethod(word: word).rawValue)
       default: .number(word)
       }
   }

@@ -24,10 +24,14 @@ package struct ComparisonReport: Sendable {
   package internal(set) var leftOut: [LeftOut] = []
   /// The fields that only one side shows anywhere, by their names.
   package internal(set) var ownFields = Sides<[String]>(a: [], b: [])
+  /// The fields that both sides show, but not in each pair of equal events; empty if the sides differ.
+  package internal(set) var partlyComparedFields: [String] = []
+  /// The fields that a side shows, and that the user has left out.
+  package internal(set) var ignoredFields: [String] = []
   /// The compared kinds of events that only one side shows; the other source may be unable to show them.
   package internal(set) var ownEvents = Sides<[EventName]>(a: [], b: [])
   package internal(set) var payloadsAreCompared = false
-  /// Whether both sides show any payload.
+  /// Whether both sides show payloads, or other values that each run generates.
   package internal(set) var payloadsAreShown = false
   /// Whether servers without a common name were paired in the order of their names.
   package internal(set) var isPairedByOrder = false

@@ -50,6 +50,12 @@ extension ComparisonText {
   }
 
   private func writeFields(to page: inout TextPage) {
+    for (fields, words) in [
+      (report.ignoredFields, "Fields ignored with --ignore:"),
+      (report.partlyComparedFields, "Compared only in the events in which both traces record them:"),
+    ] where !fields.isEmpty {
+      page.paragraph("\(words) \(fields.joined(separator: ", "))", hanging: 2)
+    }
     for side in ComparedSide.allCases where !report.ownFields[side].isEmpty {
       page.paragraph(
         "Only \(side.rawValue) records the field\(report.ownFields[side].count == 1 ? "" : "s") "

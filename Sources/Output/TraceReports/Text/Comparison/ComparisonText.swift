@@ -50,8 +50,11 @@ package struct ComparisonText {
 
   /// Whether everything that either side shows was compared.
   private var isWhole: Bool {
-    report.leftOut.isEmpty && report.ownFields.a.isEmpty && report.ownFields.b.isEmpty
-      && report.eventsWithoutRoom == Sides(a: 0, b: 0)
+    let omittedFields =
+      report.ownFields.a + report.ownFields.b + report.partlyComparedFields + report.ignoredFields
+    let omitsEvents = !report.leftOut.isEmpty || report.eventsWithoutRoom != Sides(a: 0, b: 0)
+    let omitsPayloads = report.payloadsAreShown && !report.payloadsAreCompared
+    return omittedFields.isEmpty && !omitsEvents && !omitsPayloads
   }
 
   private func writeNotComparable(to page: inout TextPage) {

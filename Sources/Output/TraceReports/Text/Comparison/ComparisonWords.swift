@@ -99,7 +99,18 @@ package struct ComparisonWords {
     case .hash(let hash): sentences[side].phrase(hash)
     case .name(let name): VisibleText.name(context.sides[side].symbols[name])
     case .entries(let entries): list(entries, side)
+    case .entry(let entry): phrase(entry, side)
+    case .index(let index, let follower): "\(index) for \(sentences[side].name(follower))"
+    case .servers(let servers): "{\(servers.map { sentences[side].name($0) }.joined(separator: ", "))}"
+    case .word(let word): word
     }
+  }
+
+  /// An entry of a log, as in `entry 5 of term 2 with x=1`.
+  private func phrase(_ entry: LogEntry, _ side: ComparedSide) -> String {
+    let term = entry.term.value.map { " of term \($0)" } ?? ""
+    let payload = entry.payload.value.map { " with \(sentences[side].phrase($0))" } ?? ""
+    return "entry \(entry.index)\(term)\(payload)"
   }
 
   /// An index with its term, as in `5@2`.
