@@ -116,12 +116,16 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
   }
 
   /// Records a commit index; the server's term bounds the terms of its entries.
+  ///
+  /// A commit index beyond the end of the log binds only the entries that the server has, because it cannot lose others.
   private mutating func note(
     _ index: LogIndex?, atMost term: Term?, _ event: TraceEvent, _ context: EventContext
   ) {
-    guard let index, index > committed[context.slot]?.index ?? .zero else { return }
+    guard let index else { return }
+    let held = min(index, event.observation.lastHeldIndex ?? index)
+    guard held > committed[context.slot]?.index ?? .zero else { return }
     committed[context.slot] = Committed(
-      index: index, latestTerm: term, witness: event.witness(ofCommit: index))
+      index: held, latestTerm: term, witness: event.witness(ofCommit: index))
   }
 
   /// Takes in what the event itself commits, which a state shown before it does not reflect.
