@@ -31,7 +31,7 @@ package struct KnownLog: Equatable, Sendable {
 
   /// A log that is known only by its end.
   package init(endingAt index: LogIndex, term: Term?) {
-    append(term, from: index, through: index)
+    append(term == .zero ? nil : term, from: index, through: index)
   }
 
   /// A whole log.
@@ -108,11 +108,15 @@ package struct KnownLog: Equatable, Sendable {
   }
 
   /// Adds entries of one term in place of all from the first of them on.
+  ///
+  /// Some servers show term 0 for an entry that they have compacted, so it counts only if all earlier entries have it.
   package mutating func append(_ term: Term?, from first: LogIndex, through last: LogIndex) {
     truncate(from: first)
     end = last
-    guard let term, term > .zero, last > .zero else { return }
-    guard term != lastRun.term else { return lastRun = Run(from: lastRun.first, through: last, term: term) }
+    let continuesTermZero = lastRun.term == .zero && first == lastRun.last.next
+    guard let term, term > .zero || continuesTermZero, last > .zero else { return }
+    let extendsRun = term == lastRun.term && lastRun.last > .zero
+    if extendsRun { return lastRun = Run(from: lastRun.first, through: last, term: term) }
     if lastRun.last > .zero { earlierRuns.append(lastRun) }
     if earlierRuns.count == Self.runMaximum { earlierRuns.removeFirst() }
     lastRun = Run(from: first, through: last, term: term)

@@ -47,9 +47,9 @@ enum LogForm {
     }
   }
 
-  /// Term 0 counts only before the first real term, and with a command: the unused places of an array are blank.
+  /// Term 0 counts only with a command, because the unused places of an array are blank.
   private static func haveTerms(_ entries: ArraySlice<EntryLayout.Entry>) -> Bool {
-    entries.drop { $0.term == 0 && !$0.isBlank }.allSatisfy { $0.term.isKnownAbove(0) }
+    entries.allSatisfy { $0.term.isKnownAbove($0.isBlank ? 0 : -2) }
   }
 }
 

@@ -41,7 +41,9 @@ struct LogNumbering {
     if first.index != nil { hasIndexedEntries = true }
     if first.index == 0, !first.mayBeSentinel { hasEntryZero = true }
     guard record[.logOffset] ?? 0 <= 1, first.index ?? 0 <= 1 else { return }
-    if first.mayBeSentinel {
+    // After a snapshot, a command of term 0 may be any entry.
+    let mayFollowSnapshot = !first.isBlank && snapshotIndex(of: record) == 1
+    if first.mayBeSentinel, !mayFollowSnapshot {
       hasSentinel = true
       sentinelIndex = first.index.map { min($0, sentinelIndex ?? $0) }
     }
@@ -88,6 +90,24 @@ struct LogNumbering {
     // A program that counts from 0 and never prints -1 may print 0 before its first commit too.
     let mayMeanNone = value == 0 && field != .lastIndex && !negativeFields.contains(field)
     return mayMeanNone ? 0 : max(value + shift(of: field), 0)
+  }
+
+  /// The last index of the record's snapshot, in the paper's numbering; nil unless a field's name says that it is that.
+  func snapshotIndex(of record: StateRecord) -> Int? {
+    guard record.field(.logOffset)?.key.meaning == .snapshotIndex else { return nil }
+    return offset(of: record).map { $0 + (countsFromZero ? 1 : entryShift) }
+  }
+
+  /// Whether the first element of a log that begins at an index only stands for what precedes the entries.
+  ///
+  /// A program with a sentinel may keep one after a compaction, or print only the entries after its snapshot. Another
+  /// program may add one with term 0 when it compacts.
+  func beginsWithPlaceholder(_ log: [Entry], at first: Int, in record: StateRecord) -> Bool {
+    guard let head = log.first else { return false }
+    let isEntryAfterSnapshot = snapshotIndex(of: record) == first - 1 && !head.isBlank
+    if hasSentinel { return head.mayBeSentinel || !isEntryAfterSnapshot }
+    let isCompacted = first > 1 || snapshotIndex(of: record) != nil
+    return isCompacted && head.mayBeSentinel && head.term != nil && !isEntryAfterSnapshot
   }
 
   /// The record's offset; nil if it has compacted nothing.

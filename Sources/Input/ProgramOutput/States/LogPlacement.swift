@@ -5,7 +5,8 @@ import TraceReading
 /// Finds the index at which a printed log begins, if its entries state none (Raft §7).
 ///
 /// Of the ways in which programs compact their logs, it keeps those under which the records disagree least. A log gets
-/// its indices only if all of these give the same, so no violation rests on the choice.
+/// its indices only if all of these give the same, so no violation rests on the choice, or if one of them is what
+/// `explain printing` prescribes for the standard print.
 struct LogPlacement {
   typealias Entry = EntryLayout.Entry
 
@@ -23,13 +24,27 @@ struct LogPlacement {
     let term: Int?
   }
 
+  /// Something that a reading does not explain.
+  ///
+  /// Each counts once, however many records repeat it, so that one fault cannot outweigh a wrong reading.
+  private enum Disagreement: Hashable {
+    case commit(Int, group: String?)
+    case compaction(Int, group: String?)
+    case entry(Entry, Place)
+  }
+
   private struct Reading {
     let start: Start
-    var disagreements = 0
+    var isPossible = true
+    var disagreements: Set<Disagreement> = []
     var entries: [Place: Entry] = [:]
     /// How often a command of one term is at another index than before, which decides only between equal readings.
     var moves = 0
     var indices: [Entry: Int] = [:]
+    /// Whether each compacted log has a blank element after its `snapshotIndex`, where the standard print has an entry.
+    var misplacesPlaceholder: Bool?
+
+    var weight: Int { isPossible ? disagreements.count : .max }
   }
 
   /// How many entries at each end of a log are compared, and how many are remembered.
@@ -40,23 +55,35 @@ struct LogPlacement {
     Reading(start: $0)
   }
 
+  /// Whether entries have commands, so that a blank element stands out.
+  private var showsCommands = false
+
   var isOpen: Bool { readings.count > 1 }
 
   mutating func learn(from record: StateRecord, _ log: [Entry], _ numbering: LogNumbering) {
     guard record[.logOffset] ?? record[.lastIndex] != nil, log.last?.index == nil else { return }
     let commit = numbering.index(.commitIndex, of: record) ?? 0
     let group = record.value(.group)?.text
-    let places = log.indices.dropFirst(numbering.hasSentinel ? 1 : 0)
-    let compared = Set(places.prefix(Self.comparedCount)).union(places.suffix(Self.comparedCount))
+    let snapshotIndex = numbering.snapshotIndex(of: record)
+    if log.last?.isBlank == false { showsCommands = true }
     for k in readings.indices {
       guard let first = Self.firstIndex(readings[k].start, record, log, numbering) else {
-        readings[k].disagreements = .max / 2
+        readings[k].isPossible = false
         continue
       }
-      if commit >= first + log.count { readings[k].disagreements += 1 }
+      let hasPlaceholder = numbering.beginsWithPlaceholder(log, at: first, in: record)
+      if snapshotIndex != nil, readings[k].misplacesPlaceholder != false {
+        let beginsBlank = hasPlaceholder && log.first?.isBlank == true
+        readings[k].misplacesPlaceholder = beginsBlank && snapshotIndex == first - 1 && record.isStandardPrint
+      }
+      let places = log.indices.dropFirst(hasPlaceholder ? 1 : 0)
+      let compared = Set(places.prefix(Self.comparedCount)).union(places.suffix(Self.comparedCount))
+      if commit >= first + log.count { readings[k].disagreements.insert(.commit(commit, group: group)) }
       // Only committed entries are compacted; a commit index may be 0 after a restart.
-      let compacted = numbering.hasSentinel ? first : first - 1
-      if commit > 0, compacted > commit + (numbering.isCommitOpen ? 1 : 0) { readings[k].disagreements += 1 }
+      let compacted = hasPlaceholder ? first : first - 1
+      if commit > 0, compacted > commit + (numbering.isCommitOpen ? 1 : 0) {
+        readings[k].disagreements.insert(.compaction(compacted, group: group))
+      }
       if readings[k].entries.count > Self.entryMaximum {
         readings[k].entries = [:]
         readings[k].indices = [:]
@@ -67,23 +94,29 @@ struct LogPlacement {
         let hasMoved = previous ?? first + i != first + i
         if hasMoved { readings[k].moves += 1 }
         for term in log[i].term.asList.map(Optional.some) + (first + i <= commit ? [nil] : []) {
-          let earlier = readings[k].entries.updateValue(
-            log[i], forKey: Place(group: group, index: first + i, term: term))
+          let place = Place(group: group, index: first + i, term: term)
+          let earlier = readings[k].entries.updateValue(log[i], forKey: place)
           guard let earlier, earlier != log[i] else { continue }
           // Two prints of one command may differ, so they disagree only if one of them belongs elsewhere.
           let differsInCommand =
             earlier.term == log[i].term && earlier.payload.isKnown && log[i].payload.isKnown
           let isMisplaced = hasMoved || compared.contains { log[$0] == earlier }
-          if !differsInCommand || isMisplaced { readings[k].disagreements += 1 }
+          if !differsInCommand || isMisplaced { readings[k].disagreements.insert(.entry(log[i], place)) }
         }
       }
     }
   }
 
   /// Keeps the readings with the fewest disagreements.
+  ///
+  /// A wrong reading can hide a fault. So if the run is faulty under each, what the standard print means comes first.
   mutating func narrow() {
-    let fewest = readings.map(\.disagreements).min()
-    readings.removeAll { $0.disagreements != fewest }
+    let isFaulty = readings.allSatisfy { $0.weight > 0 }
+    let hasOtherReading = readings.contains { $0.isPossible && $0.misplacesPlaceholder != true }
+    if isFaulty, showsCommands, hasOtherReading { readings.removeAll { $0.misplacesPlaceholder == true } }
+    let fewest = readings.map(\.weight).min()
+    readings.removeAll { $0.weight != fewest }
+    for k in readings.indices { readings[k].disagreements = [] }
     if readings.contains(where: { $0.moves == 0 }) { readings.removeAll { $0.moves > 0 } }
   }
 
@@ -96,7 +129,12 @@ struct LogPlacement {
     }
     let stated = readings.filter { $0.start == .countedFromLastIndex && record[.lastIndex] != nil }
     let starts = (stated.isEmpty ? readings : stated).map(\.start)
-    return Set(starts.compactMap { Self.firstIndex($0, record, log, numbering) }).sole
+    let firsts = Set(starts.compactMap { Self.firstIndex($0, record, log, numbering) })
+    guard firsts.count > 1 else { return firsts.first }
+    // A program with a sentinel has a reason to keep an element for its snapshot.
+    let mayKeepPlaceholder = log.first.map { numbering.hasSentinel || $0.mayBeSentinel } == true
+    guard record.isStandardPrint, !mayKeepPlaceholder, !numbering.isCommitOpen else { return nil }
+    return firsts.first { $0 - 1 == numbering.snapshotIndex(of: record) }
   }
 
   private static func firstIndex(

@@ -63,6 +63,8 @@ struct PrintedLogs {
   var termShift = 0
   /// Whether a first entry of term 0 is a real one.
   var lacksSentinel = false
+  /// Whether logs may begin with entries that no leader has created, and that have 0 in place of a term.
+  var mayHaveSeeds = false
   /// Nil while it is being learned.
   var form: LogForm?
   var brackets = LogBrackets()

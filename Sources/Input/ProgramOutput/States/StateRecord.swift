@@ -79,6 +79,16 @@ struct StateRecord {
     role != nil && !describesStep && [hasList, has(.term), has(.commitIndex), has(.vote)].count { $0 } > 1
   }
 
+  /// Whether it has the names and the events of the print that `explain printing` gives.
+  var isStandardPrint: Bool {
+    let hasNames = Self.standardNames.allSatisfy { printed($0.key)?.key.path == $0.value }
+    return hasNames && ["step", "restart"].contains(value(.event)?.text)
+  }
+
+  private static let standardNames: KeyValuePairs<FieldMeaning, String> = [
+    .event: "event", .server: "node", .term: "term", .role: "role", .commitIndex: "commit", .log: "log",
+  ]
+
   /// Whether the record or the entries of its log have a field that the user has stated.
   func hasStated(_ field: Lexicon.Statement) -> Bool {
     let name = field.name.split(separator: ".").last ?? ""

@@ -12,13 +12,17 @@ extension PrintedValue {
   package static func isHolding(key: String) -> Bool { holdingKeys.contains(key.lowercased()) }
 
   /// A short value without the wrappers around it, of which some name their field.
+  ///
+  /// The only field of a named type may have any name, as in `Term { id: 1 }`.
   package var held: PrintedValue {
     var value = unwrapped
     for _ in 0..<Self.heldDepthMaximum {
-      guard value.bytes.count <= Self.heldLengthMaximum, let members = value.brackets?.content.bareMembers(),
-        let holder = members.filter({ Self.isHolding(key: $0.name ?? "") }).sole,
-        members.allSatisfy({ $0.key == holder.key || $0.isBookkeeping })
+      guard value.bytes.count <= Self.heldLengthMaximum, let brackets = value.brackets,
+        let members = brackets.content.bareMembers(),
+        let holder = members.filter({ !$0.isBookkeeping }).sole
       else { break }
+      let isNewtype = members.count == 1 && brackets.type.first?.isCapital == true
+      guard isNewtype || Self.isHolding(key: holder.name ?? "") else { break }
       value = holder.value.unwrapped
     }
     return value

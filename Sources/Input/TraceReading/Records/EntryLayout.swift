@@ -26,11 +26,16 @@ package struct EntryLayout {
     package let firstIndices: ClosedRange<Int>
     /// Whether the server has just created the last of them, as leader.
     package let createsLast: Bool
+    /// Whether the record is the print of `explain printing`, whose entries have terms.
+    package let isStandardPrint: Bool
 
-    package init(term: Int, firstIndices: ClosedRange<Int>, createsLast: Bool = false) {
+    package init(
+      term: Int, firstIndices: ClosedRange<Int>, createsLast: Bool = false, isStandardPrint: Bool = false
+    ) {
       self.term = term
       self.firstIndices = firstIndices
       self.createsLast = createsLast
+      self.isStandardPrint = isStandardPrint
     }
   }
 
@@ -55,6 +60,7 @@ package struct EntryLayout {
     var asNewTerm = Count()
     var asIndex = Count()
 
+    var termMisfits: Int { asTerm.misfits + asNewTerm.misfits }
     var mayBeTerm: Bool { asTerm.mostlyFits && asNewTerm.mostlyFits }
     var mayBeIndex: Bool { asIndex.all > 0 && asIndex.misfits == 0 }
   }
@@ -66,6 +72,8 @@ package struct EntryLayout {
   private var columns = [0, 1, 2, 3, -1, -2].map { Column(number: $0) }
   private var termColumn: Int? = 0
   private var indexColumn: Int?
+  /// Whether the logs are the standard print's pairs of a term and a command.
+  private var asStandardPairs = Count()
   /// The keys without a known meaning that belong to the command.
   package var commandKeys: Set<String> = []
 
@@ -75,6 +83,7 @@ package struct EntryLayout {
   package mutating func learn(from log: [PrintedEntry], _ bounds: Bounds) {
     let entries = log.drop { $0.fields.isEmpty }
     guard let first = entries.first, !namesTerm(first) else { return }
+    asStandardPairs.add(fits: bounds.isStandardPrint && entries.allSatisfy(\.isPairWithNumberFirst))
     for i in columns.indices {
       let column = columns[i].number
       columns[i].asTerm.add(fits: entries.allSatisfy { $0.number(at: column) ?? .max <= max(bounds.term, 0) })
@@ -90,11 +99,21 @@ package struct EntryLayout {
     chooseColumns()
   }
 
+  /// The columns that can be read as terms.
+  ///
+  /// Raft's rules tell terms from other numbers. They cannot take the terms from the standard print, because its
+  /// terms break them exactly when the run is faulty.
+  private var termCandidates: [Column] {
+    let fitting = columns.filter(\.mayBeTerm)
+    let mustHaveTerms = asStandardPairs.mostlyFits && !columns[0].mayBeIndex
+    return fitting.isEmpty && mustHaveTerms ? columns.prefix(2).filter { !$0.mayBeIndex } : fitting
+  }
+
   /// A column that could be both is the index only if another can be the term.
   private mutating func chooseColumns() {
-    let fitting = columns.filter(\.mayBeTerm)
-    let fewest = fitting.map { $0.asTerm.misfits + $0.asNewTerm.misfits }.min()
-    let best = fitting.filter { $0.asTerm.misfits + $0.asNewTerm.misfits == fewest }
+    let candidates = termCandidates
+    let fewest = candidates.map(\.termMisfits).min()
+    let best = candidates.filter { $0.termMisfits == fewest }
     let term = best.first { !$0.mayBeIndex } ?? best.first
     termColumn = term?.number
     indexColumn =
@@ -240,6 +259,12 @@ package struct EntryLayout {
     }
     guard parts.count > 1, parts[0].key != nil else { return parts.map(\.text).joined(separator: " ") }
     return "{\(parts.map { "\($0.key ?? ""): \($0.text)" }.sorted().joined(separator: ", "))}"
+  }
+}
+
+extension PrintedEntry {
+  fileprivate var isPairWithNumberFirst: Bool {
+    fields.count == 2 && fields[0].key == nil && number(at: 0) != nil
   }
 }
 

@@ -42,7 +42,9 @@ struct ServerLog {
     reading.log = observed
     reading.observation.lastLogIndex = .known(last.index)
     reading.observation.lastLogTerm = last.term
-    let baseIsSnapshot = observed.base.index == .zero || observed.entries.isEmpty
+    let statesBase =
+      states.numbering.snapshotIndex(of: new).map(LogIndex.init(printed:)) == observed.base.index
+    let baseIsSnapshot = statesBase || observed.base.index == .zero || observed.entries.isEmpty
     if baseIsSnapshot { reading.observation.snapshotIndex = .known(observed.base.index) }
   }
 
@@ -66,10 +68,12 @@ struct ServerLog {
     _ log: [Entry], from first: Int, in new: StateRecord, _ states: PrintedStates
   ) -> ObservedLog {
     // After a compaction, the sentinel stands for the snapshot, and need not have its term or its command.
-    let sentinelCount = states.numbering.hasSentinel ? 1 : 0
+    let sentinelCount = states.numbering.beginsWithPlaceholder(log, at: first, in: new) ? 1 : 0
     let skipped = min(first <= 0 ? 1 - first : sentinelCount, log.count)
+    let seeds = states.logs.mayHaveSeeds ? log[skipped...].prefix { $0.term.isKnownBelow(1) }.indices : 0..<0
     let listed = (skipped..<log.count).map { i in
-      LogEntry(index: LogIndex(printed: first + i), term: term(ofEntry: log[i].term), payload: log[i].payload)
+      let term = seeds.contains(i) ? nil : log[i].term.map(Term.init(printed:))
+      return LogEntry(index: LogIndex(printed: first + i), term: Observed(term), payload: log[i].payload)
     }
     let base = LogIndex(printed: first + skipped - 1)
     let baseTerm = states.snapshots.term(at: base, head: skipped == 1 ? log.first : nil, in: new, states)

@@ -46,16 +46,13 @@ struct SnapshotTerms {
     -> Observed<Term>
   {
     guard base > .zero else { return .known(.zero) }
-    let term: Int?
     if let field = Self.field(in: record) {
-      let index = record.field(.logOffset).flatMap { $0.key.meaning == .snapshotIndex ? $0.number : nil }
-      let endsAtBase = index.map { $0 + states.notes.indexShift } == Int(base.rawValue)
-      term = endsAtBase ? field.value.number.map { $0 + record.termShift } : nil
-    } else {
-      term = otherTerm == nil && head?.index != nil ? head?.term : nil
+      guard states.numbering.snapshotIndex(of: record) == Int(base.rawValue) else { return .unknown }
+      return Observed(field.value.number.map { Term(printed: $0 + record.termShift) })
     }
+    guard otherTerm == nil, head?.index != nil else { return .unknown }
     // A placeholder may keep the term that it was created with.
-    guard let term, term > record.termShift else { return .unknown }
+    guard let term = head?.term, term > record.termShift else { return .unknown }
     return .known(Term(UInt64(term)))
   }
 

@@ -41,6 +41,7 @@ struct EntrySurvey {
     }
     learnForm(from: records)
     for (record, log) in zip(records, entries) { numbering.learn(from: record, log) }
+    logs.mayHaveSeeds = mayHaveSeeds(records)
     for case (let record, let log?) in zip(records, entries) { placement.learn(from: record, log, numbering) }
     placement.narrow()
   }
@@ -64,7 +65,8 @@ struct EntrySurvey {
       let reach = max(record[.commitIndex] ?? 0, record[.logOffset] ?? 0, 0) + 1
       let bounds = EntryLayout.Bounds(
         term: term - logs.termShift, firstIndices: -1...reach,
-        createsLast: keepsOffice && log.elements.count > oldCount)
+        createsLast: keepsOffice && log.elements.count > oldCount,
+        isStandardPrint: record.isStandardPrint)
       logs.layout.learn(from: log.elements, bounds)
     }
     return newEntries
@@ -91,17 +93,47 @@ struct EntrySurvey {
     for record in records { entries.append(logs.entries(of: record)) }
   }
 
-  /// Whether a first entry of term 0 counts: term 0 has a leader, or a leader commits as many entries as its log has.
+  /// Whether entries of term 0 at the front of a log may belong to the initial state, because no leader precedes them.
+  private func mayHaveSeeds(_ records: [StateRecord]) -> Bool {
+    let showing = records.indices.filter { number in
+      entries[number]?.dropFirst(numbering.hasSentinel ? 1 : 0).first?.term.isKnownBelow(1) == true
+    }
+    guard let first = showing.first else { return false }
+    let followsLeader = records[..<first].contains { $0.role == .leader }
+    let hasEarlierState = records[..<first].contains { $0.server == records[first].server }
+    return !followsLeader || !hasEarlierState || showing.contains { records[$0][.term] == 0 }
+  }
+
+  /// Whether each server begins with an empty log, and one still has it after term 0.
+  private func logsBeginEmpty(_ records: [StateRecord]) -> Bool {
+    var servers: Set<String?> = []
+    let firsts = zip(records, entries).filter { servers.insert($0.0.server).inserted }
+    let staysEmpty = zip(records, entries).contains { record, log in
+      let hasNothingToCompact = record[.commitIndex].isKnownBelow(1) && record[.logOffset].mayBeAtMost(0)
+      return log?.isEmpty == true && record[.term].isKnownAbove(0) && hasNothingToCompact
+    }
+    return staysEmpty && firsts.allSatisfy { $0.1?.isEmpty == true }
+  }
+
+  /// Whether a first entry of term 0 counts: term 0 has a leader, logs begin without it, or a leader commits as many
+  /// entries as its log has.
   private func beginsWithRealEntry(_ records: [StateRecord]) -> Bool {
     guard entries.contains(where: { $0?.first?.mayBeSentinel == true }) else { return false }
     let termZeroHasLeader = logs.termShift > 0
     // A log with a sentinel is never empty.
     if termZeroHasLeader, entries.contains(where: { $0?.isEmpty == true }) { return true }
+    let beginsEmpty = logsBeginEmpty(records)
+    let firstCommands = Set(
+      entries.compactMap { $0?.first }.filter { !$0.mayBeSentinel }.compactMap(\.command))
     return zip(records, entries).contains { record, log in
       guard let log, let first = log.first else { return false }
       let hasCommandInTermZero = first.mayBeSentinel && !first.isBlank && first.term == logs.termShift
       guard hasCommandInTermZero else { return false }
       if termZeroHasLeader { return true }
+      // The placeholder of a snapshot may have term 0 too, but not the command that a whole log begins with.
+      let isCopy = first.command.map(firstCommands.contains) == true
+      let isUncompacted = record[.commitIndex].isKnownBelow(1) || record.has(.logOffset) || isCopy
+      if beginsEmpty, isUncompacted, record[.logOffset].mayBeAtMost(0) { return true }
       return log.count > 1 && Self.commitsEveryElement(record, log)
     }
   }
