@@ -41,7 +41,7 @@ struct LogPlacement {
     /// How often a command of one term is at another index than before, which decides only between equal readings.
     var moves = 0
     var indices: [Entry: Int] = [:]
-    /// Whether each compacted log has a blank element after its `snapshotIndex`, where the standard print has an entry.
+    /// Whether each compacted log begins with a blank element at an index at which the standard print has an entry.
     var misplacesPlaceholder: Bool?
 
     var weight: Int { isPossible ? disagreements.count : .max }
@@ -74,7 +74,9 @@ struct LogPlacement {
       let hasPlaceholder = numbering.beginsWithPlaceholder(log, at: first, in: record)
       if snapshotIndex != nil, readings[k].misplacesPlaceholder != false {
         let beginsBlank = hasPlaceholder && log.first?.isBlank == true
-        readings[k].misplacesPlaceholder = beginsBlank && snapshotIndex == first - 1 && record.isStandardPrint
+        let lacksSentinel = readings[k].start == .first && log.first?.mayBeSentinel == false
+        let isMisplaced = snapshotIndex == first - 1 || lacksSentinel
+        readings[k].misplacesPlaceholder = beginsBlank && isMisplaced && record.isStandardPrint
       }
       let places = log.indices.dropFirst(hasPlaceholder ? 1 : 0)
       let compared = Set(places.prefix(Self.comparedCount)).union(places.suffix(Self.comparedCount))

@@ -31,10 +31,18 @@ struct FaultyEntryTests {
       }
   }
 
-  @Test(arguments: [([1, 0, 0], 9), ([0, 0, 0], 7), ([2, 2, 2], 7)])
+  @Test(arguments: [([1, 0, 0], 9), ([2, 2, 2], 7)])
   func `A leader's wrong term in an entry is the marked step`(terms: [Int], line: Int) throws {
     let outcome = try run(Self.replication(zip(terms, "abc").map { "(\($0), '\($1)')" }))
     #expect(outcome.status == 1 && outcome.output.contains("> run.log:\(line) "), "\(outcome)")
+  }
+
+  @Test func `A first entry of term 0 that a leader has created is no sentinel`() throws {
+    let lines =
+      Self.replication(["(0, 'a')", "(0, 'b')"]) + [Self.step(1, commit: 1, "log=[(0, 'a'), (0, 'b')]")]
+    let converted = try run(lines, "convert").output
+    #expect(converted.contains(#""log":[{"index":1,"term":0,"payload":"a"}]"#), "\(converted)")
+    #expect(try run(lines).status == 1)
   }
 
   @Test(arguments: [["(1, 'a')", "(2, 'b')", "(3, 'c')"], ["('a', 5)", "('b', 9)", "('c', 7)"]])
