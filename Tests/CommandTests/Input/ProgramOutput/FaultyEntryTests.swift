@@ -78,7 +78,7 @@ struct FaultyEntryTests {
       ]
     let outcome = try run(lines)
     #expect(outcome.status == (term == 1 ? 0 : 1), "\(outcome)")
-    #expect(outcome.output.contains("> run.log:12 ") == (term != 1), "\(outcome)")
+    #expect(outcome.output.contains("run.log:12  server 2") == (term != 1), "\(outcome)")
   }
 
   @Test(arguments: [("[(1, 'a'), (1, 'b')]", false), ("[(1, 'a')]", true)])
