@@ -4,23 +4,23 @@ extension Diagnosis {
     let suspected = report.suspicion?.faulty
     guard let group = story?.group ?? suspected?.group else { return nil }
     let blamed = story?.wrongStep ?? suspected?.step
-    let refuted = report.conformance?.refutations ?? []
+
     return warnings.first { warning in
       guard let stall = warning.missingStep, stall.lastsToEnd, !stall.isProbable else { return false }
-      let violations = report.violations.filter { $0.group == warning.group }
-      let refutations = refuted.filter { $0.group == warning.group }
-      let isViolated = warning.group == group || !violations.isEmpty || !refutations.isEmpty
+      let findings = report.findings.filter { $0.group == warning.group }
+      let isViolated = warning.group == group || !findings.isEmpty
       // After damage, correct servers may wait forever.
       if isViolated, !report.damage.isEmpty { return false }
-      let steps = (warning.group == group ? blamed.asList : []) + violations.flatMap(\.wrongLines)
-      return !(steps + refutations.map(\.witness)).contains(where: stall.mayFollow)
+      let steps = (warning.group == group ? blamed.asList : []) + findings.flatMap(\.wrongLines)
+      return !steps.contains(where: stall.mayFollow)
     }
   }
 }
 
-extension Violation {
+extension Finding {
   /// The line that is to blame, or else all that prove it.
   fileprivate var wrongLines: [Witness] {
+    if isRefutation { return [step] }
     let blamed = witnesses.filter { $0.position == firstUnexplained }
     return blamed.isEmpty ? witnesses : blamed
   }
