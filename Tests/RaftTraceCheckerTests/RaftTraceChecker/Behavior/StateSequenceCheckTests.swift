@@ -22,7 +22,7 @@ struct StateSequenceCheckTests {
     let report = checker.finish()
     let refutations = report.conformance?.departures ?? []
     return report.violations.map { violation in
-      "\(violation.property) at \(violation.witnesses.map { symbols.describe($0.position) })"
+      "\(violation.name) at \(violation.witnesses.map { symbols.describe($0.position) })"
     }
       + refutations.map { refutation in
         "\(symbols.describe(refutation.position)) \(refutation.shown): \(refutation.nearMisses.map { $0.rule })"

@@ -73,7 +73,7 @@ struct EventSelectionTests {
       violation(.electionSafety), violation(.electionSafety), violation(.logMatching, 1),
       violation(.logMatching), violation(.termMonotonic), violation(.voteDurable),
     ]
-    let context = WitnessContext(found.map { .property($0) })
+    let context = WitnessContext(found)
     #expect(context.violations.map(\.name) == ["ElectionSafety", "LogMatching", "TermMonotonic"])
     #expect(context.furtherViolations == 3)
   }

@@ -25,7 +25,7 @@ struct EventSelector {
     let limit = max(1, maximum ?? picture.defaultMaximum)
     self.filter = filter
     self.maximum = limit
-    context = WitnessContext(refutations.map { .step($0) } + violations.map { .property($0) })
+    context = WitnessContext(refutations + violations)
     group = filter.group ?? context.group
     pool = EventPool(citing: context.lines, tracker: StateTracker(), capacity: limit)
   }
