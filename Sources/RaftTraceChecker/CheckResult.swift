@@ -98,7 +98,9 @@ extension CheckPass {
     let statistics = collector?.finish(input.files, symbols)
     return CheckResult(
       report: report,
-      diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts).adding(
+      diagnosis: Diagnosis(
+        report, statistics: statistics, assumedStarts: assumedStarts + report.excusedStates.losses
+      ).adding(
         testsOf: input.files, symbols
       ).limited(toWhatShows: input.files).explaining(report, ofBehaviorsIn: symbols)
         .addingCourse(report, symbols),

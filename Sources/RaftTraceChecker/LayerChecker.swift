@@ -129,8 +129,7 @@ struct LayerChecker {
     for line in preCandidates.release(slot) { join(line.event, slot: slot, line.dialect, line.input) }
     for line in joiner.release(slot) { check(line.event, slot: slot, line.dialect, line.input) }
     if event.summarizes == .restart {
-      let unseen = SourcePosition(file: event.position.file, line: 0)
-      let start = TraceEvent(group: event.group, server: event.server, position: unseen, kind: .start)
+      let start = event.unseenStart
       let vote = voteTerms.confirmed(by: start, slot)
       readings.consider(start, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { _ in }
     }
@@ -155,6 +154,11 @@ struct LayerChecker {
         TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start),
         slot: slot, dialect)
     }
+    if event.isState(in: dialect, symbols),
+      let restart = PossibleRestart(at: event, after: readings.main.current.after)
+    {
+      allow(for: restart, before: event, slot: slot, dialect)
+    }
     let vote = voteTerms.confirmed(by: event, slot)
     if let vote { _ = judge(vote.event, slot: slot, dialect, input, isEarlierVote: true) }
     let corrected = judge(event, slot: slot, dialect, input)
@@ -173,6 +177,22 @@ struct LayerChecker {
     take(start, vote: voteTerms.confirmed(by: start, slot), slot: slot, dialect)
     replay.noteRestart(slot: slot, dialect: dialect)
     if start.isUnseen || !dialect.isComplete { readings.main.current.implied.forget() }
+  }
+
+  /// Begins a new process for the replay and the properties; that start has no line, so no finding can cite it.
+  private mutating func allow(
+    for restart: PossibleRestart, before event: TraceEvent, slot: Int, _ dialect: SourceDialect
+  ) {
+    let start = TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start)
+    let unseen = event.unseenStart
+    let vote = voteTerms.confirmed(by: unseen, slot)
+    readings.consider(unseen, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { context in
+      guard restart == .suggested else { return }
+      suspicions.consider(start, context)
+      terms.consider(possibleStart: start, context)
+    }
+    replay.notePossibleRestart(slot: slot)
+    readings.main.current.implied.forget()
   }
 
   /// Passes an event to the replay, and returns what the properties must see if that differs from the line.
@@ -257,6 +277,7 @@ struct LayerChecker {
       properties: findings.map { PropertyResult(testsOf: $0) }, violations: findings.flatMap(\.violations),
       conformance: reportsConformance ? replayed.conformance : nil)
     found.faultySteps = steps.proven
+    found.excusedStates = steps.excused
     found.comparesCommits = steps.comparesCommits
     found.voteAssumedSent = replayed.conformance.voteAssumedSent
 
@@ -274,6 +295,7 @@ struct LayerChecker {
     }
     keepRecords(in: &found)
     var ruling = Ruling(found, symbols: symbols)
+    ruling.doubtedProperties = steps.doubtedProperties
     ruling.mayHideFinding = replayed.mayHideFinding
     ruling.unjudged = findings.lazy.compactMap(\.unjudged).first
     if let step = steps.unjudged { ruling.leaveUnjudged(step, for: StepCheck.properties) }
@@ -396,6 +418,12 @@ extension PropertyResult {
 }
 
 extension TraceEvent {
+  /// A start of the same server that has no line.
+  fileprivate var unseenStart: TraceEvent {
+    TraceEvent(
+      group: group, server: server, position: SourcePosition(file: position.file, line: 0), kind: .start)
+  }
+
   /// A placeholder at index 0 has term 0.
   fileprivate var appendsEntryZero: Bool {
     guard case .entriesAppended(let batch) = kind, let first = batch.entries.first else { return false }

@@ -1,6 +1,6 @@
 package import TraceFormat
 
-@testable import RaftTraceChecker
+@testable package import RaftTraceChecker
 
 /// Runs only the search over lines of a `Minimizer`.
 package struct EvidenceReduction {

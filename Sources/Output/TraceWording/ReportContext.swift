@@ -84,7 +84,7 @@ package struct ReportContext {
         SourcePosition(file: symbols.file(input.file), line: UInt32(clamping: $0))
       }
     }
-    return Diagnosis(report, assumedStarts: assumedStarts)
+    return Diagnosis(report, assumedStarts: assumedStarts + report.excusedStates.losses)
   }
 
   /// Whether the command fails unless everything is decided.

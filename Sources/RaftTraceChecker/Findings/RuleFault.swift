@@ -60,6 +60,7 @@ package enum RuleFault: Hashable, Sendable {
 
   // A running server's commit index and applied index only increase (Raft Figure 2).
   case lowersCommit(from: LogIndex, to: LogIndex)
+  case lowersApplied(from: LogIndex, to: LogIndex)
   case appliesAgain(LogIndex, after: LogIndex)
 
   // The six rules assume fixed voters and uninterrupted steps.
@@ -89,7 +90,7 @@ package enum RuleFault: Hashable, Sendable {
       .acceptsAfterVote, .removesEntry, .followsEarlierLeader, .forgetsEntry, .lacksEntry,
       .appendsAfterSteppingDown:
       4
-    case .commitsAhead, .lowersCommit, .appliesAgain: 5
+    case .commitsAhead, .lowersCommit, .lowersApplied, .appliesAgain: 5
     case .commitsOldTerm, .fewCopies, .countsLaterTerm, .commitsOutOfOrder: 6
     case .countsForeignVote, .countsFewVotes, .changesMembers: 3
     case .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader: 6
@@ -120,7 +121,7 @@ package enum RuleFault: Hashable, Sendable {
     case .fewCopies, .countsLaterTerm: .commitNeedsQuorum
     case .disjointQuorums: .changeIsOneStep
     case .commitsOutOfOrder, .lowersCommit: .commitDoesNotFall
-    case .appliesAgain: .appliedInOrder
+    case .lowersApplied, .appliesAgain: .appliedInOrder
     case .appendsAfterSteppingDown: .onlyLeaderAppends
     case .countsForeignVote: .countedVotesArrived
     case .countsFewVotes: .leaderHasVotes
@@ -138,14 +139,14 @@ package enum RuleFault: Hashable, Sendable {
 
   /// Whether it can always decide a verdict.
   ///
-  /// One server's lines prove the others, so the replay and the properties judge them, unless a value is withheld.
+  /// One server's lines prove the others, so the replay and the properties judge them, unless a state shows the value.
   package var bearsOnVerdict: Bool {
     switch self {
     case .votesForStaleLog, .winsWithStaleLog, .fewVotes, .keepsOffice, .keepsConflict, .storesForeignEntry,
       .removesEntry, .followsEarlierLeader, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead,
       .commitsOldTerm,
       .fewCopies,
-      .countsLaterTerm, .followerLeads, .lowersCommit:
+      .countsLaterTerm, .followerLeads, .lowersCommit, .lowersApplied:
       true
     default: false
     }

@@ -137,6 +137,7 @@ final class EventRules: EventReader {
   private func judge() {
     membershipInUse.followLogChange()
     if event.name != .configurationProposed { membershipChanges.followMembership() }
+    givenVotes.followShownVote()
     recoveredState.checkRecovery()
     if showsEarlierState { givenVotes.checkVoteIsRemembered() }
     if event.isStart { restarts.restart() }

@@ -118,6 +118,13 @@ package struct Replay {
     servers.processes[slot].comparedLogs = nil
   }
 
+  /// Forgets what a server keeps only in memory, before a state that may be the first of another process.
+  mutating func notePossibleRestart(slot: Int) {
+    guard servers.slots.contains(slot) else { return }
+    servers.processes[slot].forgetSteps()
+    servers.lasting[slot].promises.committed = nil
+  }
+
   /// Forgets all that missing lines may have changed in the servers of an input.
   package mutating func noteGap(input: Int) {
     inputsWithGaps.insert(input)

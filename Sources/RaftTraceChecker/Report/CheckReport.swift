@@ -70,6 +70,7 @@ public struct CheckReport: Sendable {
   var tracers: [GroupID: DamageTracer] = [:]
   /// The steps that only the six rules have proven wrong.
   package internal(set) var faultySteps: [FaultyStep] = []
+  @Indirect package internal(set) var excusedStates = ExcusedStates()
   /// The layer whose first finding has the cause of the damage; nil if the earlier line comes first.
   var leadingLayer: CheckLayer?
   /// The finding of the replay with which the chain to the damage begins.

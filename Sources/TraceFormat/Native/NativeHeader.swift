@@ -152,7 +152,7 @@ struct NativeHeader: Hashable {
       json.member("coverage", verbatim: isExcerpt ? Self.excerpt : dialect.coverage.rawValue)
     }
     if dialect.isExcerpt, !isExcerpt { json.member("isExcerpt", true) }
-    if dialect.isExcerpt, dialect.isDrafted { json.member("isPrinted", true) }
+    if dialect.isDrafted { json.member("isPrinted", true) }
     if dialect.isOrdered { json.member("isOrdered", true) }
     if dialect.showsMessages { json.member("showsMessages", true) }
     if !dialect.divergences.isEmpty {

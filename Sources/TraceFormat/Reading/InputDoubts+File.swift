@@ -37,8 +37,7 @@ extension InputDoubts {
     guard input.sources.allSatisfy(\.hasEnded), input.files.allSatisfy(\.format.isPrinted) else { return }
     let tallies = input.files.map { (name: $0.name, tally: $0.tally) }
     let states = tallies.compactMap(\.tally.printedStates)
-    let hasVotesInStates =
-      states.contains(where: \.hasVotes) && states.allSatisfy { !$0.hasChangedVote }
+    let hasVotesInStates = states.contains(where: \.hasVotes)
     lacksVotes = !hasVotesInStates && StepSample.best(.vote, in: tallies)?.sample.isChecked != true
     // The author of a mapping has seen the draft's question about each unread line.
     guard givesVerdict, !input.options.table.isOwn(file.format),

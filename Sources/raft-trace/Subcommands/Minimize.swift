@@ -223,13 +223,6 @@ struct Minimize: Subcommand {
       trace = prefix
       report = early
     }
-    if report.findsViolation, let confirmed = trace.confirming(report) {
-      let again = confirmed.check(symbols: symbols)
-      if again.findsViolation {
-        trace = confirmed
-        report = again
-      }
-    }
     trace.isMinimized = source.files.indices.allSatisfy {
       source.producer(of: $0)?.hasPrefix(ResultTrace.producer) == true
     }

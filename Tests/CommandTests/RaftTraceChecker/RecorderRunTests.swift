@@ -46,11 +46,14 @@ struct RecorderRunTests {
     #expect(report.status == 0, "\(report.text)")
   }
 
+  @Test func `A pre-candidate may be called a candidate`() throws {
+    let report = try check("rust-pre-vote", "")
+    #expect(report.status == 0, "\(report.text)")
+  }
+
   @Test(
     "The checker does not yet give the right verdict",
     arguments: [
-      // The role of a candidate stands for a pre-vote too, which only a print may do.
-      ("rust-pre-vote", Int32(0)),
       // The voter has an entry of the election's own term.
       ("rust-votes-for-old-log", 1),
       // An earlier leader had committed the entry already.

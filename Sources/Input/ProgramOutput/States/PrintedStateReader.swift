@@ -25,8 +25,6 @@ package struct PrintedStateReader: TraceReader {
   private let nameOfFile: String?
   private var servers: [LineOwner: PrintedServer] = [:]
   private var stopped: Set<LineOwner> = []
-  /// The term of each server's campaign, as long as it is a candidate.
-  private var campaigns: [LineOwner: Int] = [:]
   private let runs: RunDivision
   /// The servers of the runs before the current one; only those of the previous run are kept, because they may still print.
   private var formerServers: Set<LineOwner> = []
@@ -39,7 +37,6 @@ package struct PrintedStateReader: TraceReader {
   /// The run of each group that the program names itself.
   private var runsOfGroups: [GroupID: GroupID] = [:]
   private var hasEnded = false
-  private var decisionCount = 0
   private var notebook = StateNotebook()
   private var supplements = StateSupplements()
   /// The field for which the latest line is refused, if one is to blame.
@@ -170,9 +167,6 @@ package struct PrintedStateReader: TraceReader {
       mixesTests = true
       return tally.unreadElectionLines.add(.parallelTests, line: place)
     }
-    for (record, owner) in zip(records, owners) {
-      campaigns[owner] = record.role == .candidate ? record[.term] : nil
-    }
     for (record, owner) in zip(records, owners) { read(record, of: owner, line.number, into: &events) }
   }
 
@@ -225,10 +219,7 @@ package struct PrintedStateReader: TraceReader {
     guard let first = records.first else { return [] }
     let repeatsState = runs.followsSign && continuesRun(first)
     if runs.begin(at: first, line: place, repeatsState: repeatsState, ahead: { linesAhead(from: records) }) {
-      for owner in formerServers {
-        servers[owner] = nil
-        campaigns[owner] = nil
-      }
+      for owner in formerServers { servers[owner] = nil }
       formerServers = Set(servers.keys)
     }
     let groups = records.map { runs.place($0, line: number) { linesAhead(from: []) } }
@@ -278,30 +269,25 @@ package struct PrintedStateReader: TraceReader {
       return
     }
     let showsRestart = stopped.remove(owner) != nil || record.namesRestart
-    var server =
-      servers.removeValue(forKey: owner).map { showsRestart ? $0.restarted(into: record) : $0 }
-      ?? PrintedServer()
+    var server = servers.removeValue(forKey: owner).flatMap { showsRestart ? nil : $0 } ?? PrintedServer()
     defer { servers[owner] = server }
-    if server.decides(in: record) { decisionCount += 1 }
-    server.decisionCount = decisionCount
-    let reading = server.read(record, states, names) { [campaigns, names] in
-      campaigns[LineOwner(server: names.server($0), group: owner.group)] == record[.term]
+    // Most records repeat the one before, and their events share its values.
+    if var repeated = server.event, server.isRepeated(by: record) {
+      repeated.position = position
+      repeated.time = event.time
+      return events.append(repeated)
     }
-    if reading.mayPreVote { campaigns[owner] = nil }
-    if reading.dropsOldVote { symbols.run.habits.ruleOut(.keepsVoteInNewTerm, by: position) }
-    if reading.needsRestart, tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
-      tally.assumedStarts.append(number)
-    }
+    let reading = server.read(record, states, names)
     notebook.note(reading, of: record, in: owner.group, at: lines.unwrapping.line(of: number), states, &tally)
     // A record may follow the start by several steps, so only a stated restart shows the recovered state.
-    if reading.needsRestart || reading.seemsRestarted || showsRestart && !record.namesRestart {
+    if showsRestart, !record.namesRestart {
       event.kind = .start
       events.append(event)
     }
     event.show(record.namesRestart ? .start : .observed, reading.observation, log: reading.log)
-    if !reading.withheld.isEmpty { event.withheld = reading.withheld }
     supplements.add(of: record, to: &event, states, names, &tally)
     events.append(event)
+    server.event = record.namesRestart ? nil : event
   }
 
   private func time(of record: StateRecord) -> Observed<WallTime> {

@@ -23,10 +23,6 @@ package final class PrintedStates {
   var hidesCompaction = false
   /// The first record whose log is shorter than its commit index, if the sample shows that no log is compacted.
   private(set) var uncompactedLog: (file: String, line: Int)?
-  /// Whether a server is seen to print the role of a candidate before it raises its term.
-  var printsPreVotes = false
-  /// The servers that lead each term, if each has a file of its own.
-  private(set) var leaders: [Int: Set<String>] = [:]
   /// Whether a field may mean something else.
   private(set) var isGuess = false
   private(set) var servers: Set<String> = []
@@ -153,7 +149,6 @@ package final class PrintedStates {
     let uncompacted = CompactionSurvey(records, logs: entries, numbering).recordWithoutCompaction
     uncompactedLog = uncompacted.map { places[$0] }
     votes = PrintedVotes(records) { server(called: $0) != nil }
-    if samples.count > 1 { noteLeaders(in: records) }
 
     if let (file, line) = places.first, let cause = doubt(about: found, logs: entries) {
       doubt = (cause, file, line)
@@ -227,13 +222,6 @@ package final class PrintedStates {
     notes.localKey = survey.agreement.ownKey
     dispute = survey.agreement.dispute.map { ($0.key, places[$0.record].file, places[$0.record].line) }
     return survey.entries
-  }
-
-  private func noteLeaders(in records: [StateRecord]) {
-    for record in records where record.role == .leader && !record.has(.group) {
-      guard let term = record[.term], let server = record.server else { continue }
-      leaders[term, default: []].insert(server)
-    }
   }
 
   /// Keeps what the report says about how the records were read.

@@ -33,9 +33,6 @@ struct StateNotebook {
     _ states: PrintedStates,
     _ tally: inout ReadingTally
   ) {
-    if reading.seemsRestarted || reading.withheld.commitIndex.isKnown {
-      tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? line
-    }
     if let cause = doubt(about: reading, of: record, in: group, states) {
       tally.unreadElectionLines.add(cause, line: line)
     }
@@ -43,10 +40,6 @@ struct StateNotebook {
     guard var notes = tally.printedStates.take() else { return }
     if notes.rival == nil { notes.rival = record.rivals.first?.named }
     if reading.hidesCommands { notes.hidesCommands = true }
-    if reading.mayPreVote { notes.hasPreVotes = true }
-    if case .known(_?) = reading.withheld.votedFor, !reading.withheld.repeatsOldVote {
-      notes.hasChangedVote = true
-    }
     if case .known(_?) = reading.observation.votedFor { notes.hasVotes = true }
     if let log = reading.log {
       if log.base.index > .zero { notes.isCompacted = true }
@@ -66,7 +59,7 @@ struct StateNotebook {
   {
     if reading.hasUnreadLog, let field = record.field(.log) { return .unreadField(key: field.key.path) }
     if reading.hasUnplacedLog { return .unplacedLog }
-    if reading.withholdsCommit { return .openNumbering(firstIndex: 1) }
+    if reading.hasAmbiguousCommit { return .openNumbering(firstIndex: 1) }
     guard states.numbering.isCommitOpen, !states.numbering.hasFullCommit, let log = reading.log,
       states.openCommits.isContradicted(by: log, reading.observation, in: group)
     else { return nil }

@@ -4,7 +4,6 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var indexShift = 0
   /// What was added to its terms, so that no leader has term 0.
   package var termShift = 0
-  package var hasPreVotes = false
   package var hasSentinel = false
   package var isCompacted = false
   /// Whether the commit index may count from 0 or from 1.
@@ -12,8 +11,6 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var lacksEntryTerms = false
   package var hidesCommands = false
   package var hasVotes = false
-  /// Whether a vote changes within a term to a server that is not known to be a candidate.
-  package var hasChangedVote = false
   /// Whether a log that is shorter than its commit index was taken to be whole, because nothing shows a compaction.
   package var takesShortLogAsWhole = false
   /// The number that was taken for the role of leader.

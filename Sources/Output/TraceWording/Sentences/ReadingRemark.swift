@@ -19,21 +19,25 @@ package struct ReadingRemark {
     -> [ReadingRemark]
   {
     ofOwners(report, sentences) + ofFiles(report, context, sentences) + ofOrder(report, sentences)
-      + (report.suspicion == nil ? ofIgnoredDecrease(context).asList : [])
+      + (report.suspicion == nil ? ofIgnoredDecrease(report, context).asList : [])
   }
 
-  private static func ofIgnoredDecrease(_ context: ReportContext) -> ReadingRemark? {
-    for input in context.inputs {
-      guard let line = input.tally.ignoredDecreaseLine else { continue }
-      let place = "\(LinePlaces(context.symbols).name(input.file)):\(line)"
-      return ReadingRemark(
-        kind: "ignoredDecrease",
-        summary: input.tally.printedStates == nil
-          ? "Not checked: a term or an index decreases at \(place), which may be a late print or a restart."
-          : "A commit index falls at \(place), which may be a restart or a late print.",
+  private static func ofIgnoredDecrease(_ report: CheckReport, _ context: ReportContext) -> ReadingRemark? {
+    func remark(_ summary: String) -> ReadingRemark {
+      ReadingRemark(
+        kind: "ignoredDecrease", summary: summary,
         advice: "Print each start, and print while holding the server's lock.")
     }
-    return nil
+    let places = LinePlaces(context.symbols)
+    for input in context.inputs {
+      guard let line = input.tally.ignoredDecreaseLine else { continue }
+      let place = "\(places.name(input.file)):\(line)"
+      return remark(
+        "Not checked: a term or an index decreases at \(place), which may be a late print or a restart.")
+    }
+    guard let line = report.excusedStates.commitFall else { return nil }
+    let place = places.location(line, isNamed: true)
+    return remark("A commit index falls at \(place), which may be a restart or a late print.")
   }
 
   /// The remarks on which cluster or server the lines belong to.

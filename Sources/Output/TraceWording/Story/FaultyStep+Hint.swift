@@ -39,6 +39,7 @@ extension FaultyStep {
     case .fewCopies:
       "Either the leader counts matchIndex wrongly, or a follower's AppendEntries handler acknowledges entries that it has not stored."
     case .lowersCommit: "Check that neither an old snapshot nor a lower leaderCommit replaces commitIndex."
+    case .lowersApplied: "Check that neither an old snapshot nor a late applier replaces lastApplied."
     case .appliesAgain:
       "Check that one thread applies the entries, and that it raises lastApplied under the lock."
     case .countsForeignVote, .countsFewVotes, .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader,

@@ -45,7 +45,8 @@ private struct FaultWords {
     switch fault {
     case .lowersTerm(let had, let now, inRestart: true):
       ("forgot term \(had) when it restarted", "It went on in term \(now).")
-    case .lowersTerm(let had, let now, inRestart: false) where faulty?.answers.isEmpty == false:
+    case .lowersTerm(let had, let now, inRestart: false)
+    where faulty?.answers.contains { $0.habit == .losesUnsentTerm } == true:
       ("lost term \(had)", "It went on in term \(now), as if it had restarted.")
     case .lowersTerm(let had, let now, inRestart: false):
       (
@@ -173,6 +174,8 @@ private struct FaultWords {
       )
     case .lowersCommit(let had, let index):
       ("lowered its commit index from \(had) to \(index)", "Only a restart may do that.")
+    case .lowersApplied(let had, let index):
+      ("lowered its applied index from \(had) to \(index)", "Only a restart may take a state machine back.")
     case .appliesAgain(let index, let last):
       (
         index == last ? "applied entry \(index) twice" : "applied entry \(index) after entry \(last)",

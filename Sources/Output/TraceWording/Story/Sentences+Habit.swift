@@ -17,7 +17,7 @@ extension Sentences {
     case .losesUnsentEntries: "Entries are lost at \(restarts)."
     case .compactsSilently: "No record shows a snapshot."
     case .clearsVote, .withdrawsOwnVote, .changesMembersSilently, .mixesUpLines, .printsLate,
-      .recordsAfterTermChange, .joinsSteps:
+      .recordsAfterTermChange, .joinsSteps, .callsPreCandidateCandidate:
       nil
     }
   }

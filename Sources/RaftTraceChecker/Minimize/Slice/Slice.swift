@@ -13,7 +13,7 @@ struct Slice {
   let storyPlaces: Set<Int>
   let places: Set<Int>
   let wrongPlaces: [Int]
-  /// All lines of the original's story, including those that only show a state.
+  /// All lines of the original's story, including those that only show a state or rule out a habit.
   let citedPlaces: [Int]
   let writesSummaries: Bool
   /// Whether the wrong step needs the state of every server, even of one that takes no step.
@@ -36,8 +36,10 @@ struct Slice {
     self.writesSummaries = writesSummaries
     countsServers = failure.countsServers
     wrongPlaces = failure.wrongLines.flatMap(supports.places)
-    citedPlaces = failure.storyLines.flatMap(supports.places)
-    let decisive = writesSummaries ? failure.decisiveLines.flatMap(supports.places) : citedPlaces
+    let told = failure.storyLines.flatMap(supports.places)
+    let answers = Set(report.faultySteps.flatMap(\.answers).map(\.line))
+    citedPlaces = told + trace.lines.indices.filter { answers.contains(trace.lines[$0].event.position) }
+    let decisive = writesSummaries ? failure.decisiveLines.flatMap(supports.places) : told
     // A read is wrong only beside every write that could explain it.
     let history = failure.damage.flatMap { HistoryMinimization(trace, symbols: symbols, target: $0) }
     let operations = history?.run(report) { _ in true }?.result.lines.map(\.event.line) ?? []

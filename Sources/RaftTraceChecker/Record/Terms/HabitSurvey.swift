@@ -1,6 +1,6 @@
 import SafetyRules
 
-/// Asks the states of a run how its program treats votes and restarts.
+/// Asks the states of a run how its program treats votes, roles and restarts.
 ///
 /// The habits belong to the program, so all groups of the run answer together.
 struct HabitSurvey {
@@ -50,22 +50,27 @@ struct HabitSurvey {
     }
     for history in histories {
       for index in history.states.indices {
+        considerRole(in: history.states[index])
         considerVote(at: index, of: history)
         considerRestart(at: index, of: history, kinds)
       }
     }
   }
 
+  private mutating func considerRole(in state: RecordedState) {
+    if state.mayPreVote, state.role == nil { found.show(.callsPreCandidateCandidate, by: state.position) }
+  }
+
   private mutating func considerVote(at index: Int, of history: RecordedHistory) {
     let state = history.states[index]
-    guard index > 0, state.deed == .shows, state.role == .follower, case .known(let vote) = state.printedVote
+    guard index > 0, state.showsStanding, state.role == .follower, case .known(let vote) = state.vote
     else { return }
     let before = history.states[index - 1]
     if state.mayBeLeftover, let vote, !candidacies.contains(Candidacy(server: vote, term: state.term)) {
       found.show(.keepsVoteInNewTerm, by: state.position)
     }
     let entersTerm = state.term > before.term && !before.isRestart
-    if entersTerm, vote == nil, case .known(_?) = before.printedVote {
+    if entersTerm, vote == nil, case .known(_?) = before.vote {
       found.ruleOut(.keepsVoteInNewTerm, by: state.position)
     }
     guard let election = elections[state.term] else { return }
@@ -73,7 +78,7 @@ struct HabitSurvey {
     guard vote != election.leader else {
       // A server with an entry of this term is ahead of every request for a vote in it.
       let isNew =
-        before.term == state.term && before.printedVote.isKnown && before.printedVote != state.printedVote
+        before.term == state.term && before.vote.isKnown && before.vote != state.vote
       guard isNew, before.log.lastKnown.term == state.term else { return }
       for habit in [Habit.followerNamesLeader, .namesLeaderInNewTerm, .candidateNamesLeader] {
         found.show(habit, by: state.position)
@@ -105,8 +110,8 @@ struct HabitSurvey {
     if before.term > .zero, before.role != .candidate {
       count(.losesUnsentTerm, isLost: state.term < before.term, at: state)
     }
-    if state.term == before.term, case .known(_?) = before.printedVote, state.printedVote.isKnown {
-      count(.losesUnsentVote, isLost: state.printedVote == .known(nil), at: state)
+    if state.term == before.term, case .known(_?) = before.vote, state.vote.isKnown {
+      count(.losesUnsentVote, isLost: state.vote == .known(nil), at: state)
     }
     if before.statesLog, before.log.reach > .zero, state.statesLog, !state.mayHideSnapshot {
       // A leader may print a new entry before it saves it.
@@ -125,7 +130,7 @@ extension RecordedHistory {
   /// Whether any state of the same term has a server as its vote.
   fileprivate func names(_ server: ServerID, inTermOf index: Int) -> Bool {
     func isOfTerm(_ state: RecordedState) -> Bool { state.term == states[index].term }
-    func isNaming(_ state: RecordedState) -> Bool { state.printedVote == .known(server) }
+    func isNaming(_ state: RecordedState) -> Bool { state.vote == .known(server) }
     return states[index...].prefix(while: isOfTerm).contains(where: isNaming)
       || states[..<index].reversed().prefix(while: isOfTerm).contains(where: isNaming)
   }

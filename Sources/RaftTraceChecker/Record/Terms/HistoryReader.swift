@@ -5,6 +5,11 @@ struct HistoryReader {
   var history: RecordedHistory
   /// A vote that states still show although its term has ended.
   private var leftoverVote: ServerID?
+  /// The latest value of the vote's field, in any term.
+  private var latestVote: ServerID?
+  /// The latest indices that lines have shown since the last marked start.
+  private var shownCommit = LogIndex.zero
+  private var shownApplied: Cited<LogIndex>?
   /// The latest term in which the server is shown to lead.
   private var ledTerm = Term.zero
   private var acknowledged = LogPosition.zero
@@ -12,13 +17,18 @@ struct HistoryReader {
   /// Whether a restart may have lowered the term.
   private var mayHaveLostTerm = false
   private var isStopped = false
-  /// Whether a reader has already left out the votes that may be left over.
-  private let isFromPrints: Bool
   private var mayBeAssumedStart = false
 
-  init(of server: ServerID, isFromPrints: Bool = false) {
-    history = RecordedHistory(of: server)
-    self.isFromPrints = isFromPrints
+  init(of server: ServerID) { history = RecordedHistory(of: server) }
+
+  /// Takes in a restart that the state on the same line suggests.
+  mutating func read(possibleStart start: TraceEvent, _ context: EventContext) {
+    var state = history.states.last ?? RecordedState(position: start.position)
+    state.begin(at: start.position)
+    beginProcess(&state)
+    state.deed = .mayStart
+    logs.follow(start, context, showsLog: true, &state)
+    history.add(state)
   }
 
   /// - Parameter context: nil if each event shows the whole state.
@@ -33,6 +43,7 @@ struct HistoryReader {
     if mayBeAssumedStart, state.position == event.position { history.markStartAsAssumed() }
     mayBeAssumedStart = false
     state.begin(at: event.position)
+    state.isState = context.map { event.isState(in: $0.dialect, $0.symbols) } == true
     if event.isStart { restart(&state, event) }
     if event.summarizes != nil { resume(&state) }
     let showsEarlierState = event.observation.moment == .before && !event.isStart
@@ -47,6 +58,7 @@ struct HistoryReader {
     }
     apply(event, context, &state)
     if !showsEarlierState { observe(event, &state) }
+    followIndices(event, &state)
     logs.follow(event, context, showsLog: !showsEarlierState, &state)
     keep(&state)
   }
@@ -62,7 +74,7 @@ struct HistoryReader {
     guard let latest = history.states.indices.last, state.hasValues(of: history.states[latest]) else {
       return false
     }
-    if state.followsVoteReply(history.states[latest]) { return false }
+    if state.lowersApplied || state.followsVoteReply(history.states[latest]) { return false }
     switch state.deed {
     case .starts, .skips, .sendsAcknowledgement: return false
     case .votes: return history.states[latest].deed == .votes
@@ -74,12 +86,18 @@ struct HistoryReader {
   private mutating func restart(_ state: inout RecordedState, _ event: TraceEvent) {
     let showsNothing = event.observation.isEmpty
     state.deed = event.isUnseen && showsNothing ? .skips : .starts
-    state.role = nil
+    if state.deed == .skips { state.configuration = nil }
+    mayBeAssumedStart = state.deed == .starts && showsNothing && !isStopped
+    latestVote = leftoverVote
+    forgetIndices()
+    beginProcess(&state)
+  }
+
+  private mutating func beginProcess(_ state: inout RecordedState) {
+    state.assume(nil)
     state.show(vote: .unknown)
     state.commitIndex = .zero
     state.showsCommit = false
-    if state.deed == .skips { state.configuration = nil }
-    mayBeAssumedStart = state.deed == .starts && showsNothing && !isStopped
     mayHaveLostTerm = true
     isStopped = false
     acknowledged = .zero
@@ -91,14 +109,17 @@ struct HistoryReader {
     state.isSummary = true
     state.followsDropped = true
     isStopped = false
+    latestVote = leftoverVote
+    forgetIndices()
   }
 
   private mutating func enter(_ term: Term, _ state: inout RecordedState) {
     mayHaveLostTerm = false
     guard term != state.term else { return }
-    if !isFromPrints { leftoverVote = state.votedFor ?? leftoverVote }
+    leftoverVote = latestVote
     state.term = term
     state.role = nil
+    state.mayPreVote = false
     state.hidesVote = false
     state.showsCommit = false
     state.show(vote: .unknown)
@@ -119,32 +140,78 @@ struct HistoryReader {
       state.statesTerm = true
     }
     if let role = event.shownRole { state.assume(role) }
-    if let index = event.observation.commitIndex.value, state.deed != .commits {
-      state.commit(index)
-    } else if let index = event.withheld?.commitIndex.value {
-      state.commit(index)
-      state.isCommitWithheld = true
-    }
+    if state.isState, state.role == .candidate { doubtCampaign(event.observation.votedFor, &state) }
+    if let index = event.observation.commitIndex.value, state.deed != .commits { state.commit(index) }
     if let configuration = event.observation.configuration.value {
       state.configuration = configuration
       state.statesConfiguration = true
     }
     guard state.deed != .votes, state.deed != .sendsVote else { return }
-    if let vote = event.observation.votedFor.value {
-      let isOwn = vote == event.server && state.seeksOffice
-      if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
-      if event.name == .observed, !state.seeksOffice, state.statesTerm {
-        return state.withhold(vote, mayBeLeftover: true)
-      }
-    } else if let withheld = event.withheld, case .known(let vote) = withheld.votedFor {
-      return state.withhold(vote, mayBeLeftover: withheld.repeatsOldVote)
+    let showsField = (event.name == .observed || state.isState) && !state.seeksOffice
+    guard let vote = event.observation.votedFor.value else {
+      if showsField { state.hidesVote = true }
+      return
     }
-    if event.name == .observed, !state.seeksOffice { state.hidesVote = true }
+    // A candidate has voted for itself, even if the field is empty.
+    if state.isState, state.seeksOffice, vote == nil {
+      leftoverVote = nil
+      return latestVote = nil
+    }
+    let isOwn = vote == event.server && state.seeksOffice
+    if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
+    guard showsField else { return }
+    if state.statesTerm {
+      state.show(vote: .known(vote))
+      state.mayBeLeftover = true
+    } else {
+      state.hidesVote = true
+    }
+  }
+
+  /// A candidate raises its term and votes for itself; a server that has not may be asking for pre-votes (dissertation §9.6).
+  ///
+  ///     node=n1 term=3 role=follower  votedFor=n2
+  ///     node=n1 term=3 role=candidate votedFor=n2
+  private func doubtCampaign(_ vote: Observed<ServerID?>, _ state: inout RecordedState) {
+    let isOwn = vote == .known(history.server)
+    guard let before = history.states.last, before.term == state.term else {
+      let isForOther = !isOwn && (vote.value ?? nil) != nil && vote != .known(leftoverVote)
+      state.mayPreVote = !isOwn || state.term == .zero
+      if isForOther || state.term == .zero { state.role = nil }
+      return
+    }
+    let hadOtherRole = before.role != nil || before.mayPreVote || before.isRestart
+    guard before.role != .candidate, hadOtherRole else {
+      return state.mayPreVote = before.mayPreVote && !isOwn
+    }
+    let castsOwnVote = isOwn && (latestVote != history.server || before.deed == .votes)
+    guard !castsOwnVote || state.term == .zero else { return }
+    state.mayPreVote = true
+    state.role = nil
   }
 
   private mutating func cast(_ vote: ServerID?, _ state: inout RecordedState) {
     state.show(vote: .known(vote))
     leftoverVote = nil
+    latestVote = vote
+  }
+
+  /// Notes a state whose commit index or applied index is below the one that was shown last.
+  private mutating func followIndices(_ event: TraceEvent, _ state: inout RecordedState) {
+    if let commit = event.shownCommit {
+      state.lowersCommit = state.isState && commit < shownCommit
+      shownCommit = commit
+    }
+    guard let applied = event.observation.lastApplied.value, applied != shownApplied?.value else { return }
+    if state.isState, let earlier = shownApplied, applied < earlier.value, !state.lowersCommit {
+      state.lowersApplied = history.add(.init(earlier: earlier, index: applied), at: event.position)
+    }
+    shownApplied = Cited(applied, by: event)
+  }
+
+  private mutating func forgetIndices() {
+    shownCommit = .zero
+    shownApplied = nil
   }
 
   private mutating func apply(_ event: TraceEvent, _ context: EventContext?, _ state: inout RecordedState) {
@@ -267,23 +334,20 @@ extension RecordedState {
     isEvidence = false
     announcedRank = .max
     followsOwnState = false
-    isCommitWithheld = false
+    isState = false
+    lowersCommit = false
+    lowersApplied = false
   }
 
   fileprivate mutating func show(vote new: Observed<ServerID?>) {
     vote = new
-    withheldVote = .unknown
     mayBeLeftover = false
-  }
-
-  fileprivate mutating func withhold(_ printed: ServerID?, mayBeLeftover: Bool) {
-    withheldVote = .known(printed)
-    self.mayBeLeftover = mayBeLeftover
   }
 
   fileprivate mutating func assume(_ new: Role?) {
     if new != role, deed != .commits { showsCommit = false }
     role = new
+    mayPreVote = false
   }
 
   fileprivate mutating func commit(_ index: LogIndex) {

@@ -29,7 +29,7 @@ extension RecordedHistory {
     if states[index - 1].deed == .starts, state.deed != .starts { return false }
     let before = stateBeforeRestart(shownAt: index) ?? states[index - 1]
     let next = states[(index + 1)...].first { $0.deed != .mayStart }
-    switch state.deed {
+    switch state.showsStanding ? .shows : state.deed {
     case .starts: return state.precedesLoading(of: before, shownBy: next)
     case .shows:
       let past = states[..<index].suffix(Self.delayMaximum)
@@ -57,7 +57,7 @@ extension RecordedState {
     guard isPrintedOnce, wasOwnLog, isRecent else { return false }
     if let next, !next.hasReached(before) { return false }
     let following = next ?? self
-    let keepsVote = following.printedVote == before.printedVote
+    let keepsVote = following.vote == before.vote
     return keepsVote || following.term > before.term
   }
 
@@ -66,6 +66,6 @@ extension RecordedState {
   }
 
   fileprivate func hasStoredValues(of other: RecordedState) -> Bool {
-    term == other.term && printedVote == other.printedVote && log.lastKnown == other.log.lastKnown
+    term == other.term && vote == other.vote && log.lastKnown == other.log.lastKnown
   }
 }

@@ -13,6 +13,12 @@ struct RecordedHistory: Sendable {
     var index: LogIndex?
   }
 
+  /// An applied index below the one that the same process has shown before.
+  struct AppliedFall: Sendable {
+    let earlier: Cited<LogIndex>
+    let index: LogIndex
+  }
+
   private static let termMaximum = 192
   /// How many states are kept at each end of a term.
   private static let edgeLength = 4
@@ -33,6 +39,8 @@ struct RecordedHistory: Sendable {
   private(set) var replies: [Reply] = []
   /// The requests of earlier terms that the server has accepted, by the line of the reply.
   private(set) var lateRequests: [SourcePosition: Witness] = [:]
+  /// The first ones, by their lines; a state for each applied entry would crowd out the others.
+  private(set) var appliedFalls: [SourcePosition: AppliedFall] = [:]
   /// Whether lines are missing, or open steps were dropped.
   private(set) var hasGap = false
   /// The first open step that was dropped.
@@ -47,13 +55,13 @@ struct RecordedHistory: Sendable {
   private var termLimit = Self.termMaximum
   /// What the past terms have left of `openMaximum`.
   private var openRoom = Self.openMaximum
-  private var hasWithheldVotes = false
+  private var hasAmbiguousStates = false
 
   init(of server: ServerID) { self.server = server }
 
   mutating func add(_ state: RecordedState) {
     if state.deed == .skips { hasGap = true }
-    if state.isVoteWithheld { hasWithheldVotes = true }
+    if state.mayBeLeftover || state.mayPreVote { hasAmbiguousStates = true }
     // A server that loses its term again and again would otherwise add states without limit.
     if !states.isEmpty, state.term > states[termStart].term {
       endTerm()
@@ -156,12 +164,18 @@ struct RecordedHistory: Sendable {
     if lateRequests.count < Thinning.sampleMaximum { lateRequests[line] = request }
   }
 
+  /// Returns false if there is no room for it.
+  mutating func add(_ fall: AppliedFall, at line: SourcePosition) -> Bool {
+    guard appliedFalls.count < Thinning.sampleMaximum else { return false }
+    appliedFalls[line] = fall
+    return true
+  }
+
   /// Gives each server the one name that it has when the input ends.
   mutating func rename(_ canonical: (ServerID) -> ServerID) {
     server = canonical(server)
     for place in states.indices {
       states[place].vote = states[place].vote.map { $0.map(canonical) }
-      states[place].withheldVote = states[place].withheldVote.map { $0.map(canonical) }
     }
     replies = replies.map {
       Reply(
@@ -169,21 +183,27 @@ struct RecordedHistory: Sendable {
     }
   }
 
-  /// Takes the withheld votes for what they seem to be, except those that may be left over from an earlier term.
+  /// Makes the votes and the roles unknown to which a habit of the program may give another meaning.
   ///
-  /// Among events, a line need not show the term that a vote belongs to, so no repeated vote counts there.
-  mutating func settleVotes(by habits: Habits, hasOnlyStates: Bool) {
-    guard hasWithheldVotes else { return }
-    let mayKeepVotes = !hasOnlyStates || !habits.isRuledOut(.keepsVoteInNewTerm)
+  /// - Parameter wins: whether a server leads a term.
+  mutating func allow(for habits: Habits, wins: (ServerID, Term) -> Bool) {
+    guard hasAmbiguousStates else { return }
+    let hasPreCandidates = habits.isShown(.callsPreCandidateCandidate)
     var termWithLeftover: Term?
     for place in states.indices {
-      if states[place].mayBeLeftover, mayKeepVotes {
-        termWithLeftover = states[place].term
-        states[place].withheldVote = .unknown
-        states[place].mayBeLeftover = false
+      let state = states[place]
+      if state.mayPreVote, hasPreCandidates { states[place].role = nil }
+      // Among events, a line need not show the term that a vote belongs to.
+      let isOfItsTerm = state.isState && habits.isRuledOut(.keepsVoteInNewTerm)
+      if state.mayBeLeftover, !isOfItsTerm {
+        termWithLeftover = state.term
+        // A repeated vote for the winner stays, for a rule that disregards habits.
+        let mayElect = state.isState && !habits.isShown(.keepsVoteInNewTerm)
+        let isForWinner = mayElect && state.votedFor.map { wins($0, state.term) } == true
+        states[place].mayBeLeftover = isForWinner
+        if !isForWinner { states[place].vote = .unknown }
       }
-      states[place].vote = states[place].printedVote
-      if states[place].term == termWithLeftover { states[place].hidesVote = true }
+      if state.term == termWithLeftover { states[place].hidesVote = true }
     }
   }
 

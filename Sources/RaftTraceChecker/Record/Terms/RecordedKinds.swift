@@ -8,6 +8,8 @@ struct RecordedKinds: Sendable {
 
   private(set) var isOrdered = true
   private(set) var isReadAsWritten = true
+  /// Whether each restart has a line of its own, and no state is shown late.
+  private(set) var marksRestarts = true
   private var declaresEveryEvent = true
   private(set) var declaresEveryLine = true
 
@@ -25,6 +27,8 @@ struct RecordedKinds: Sendable {
 
   /// Whether no line records an action other than a start or an end; `StateLines` keeps the states of other groups apart.
   private(set) var hasOnlyStates = true
+  /// Whether a state, and no action, shows a campaign or a leadership.
+  private var showsOfficeInState = false
   private(set) var hasRoleLines = false
   /// Whether a line grants a vote to another server.
   private(set) var hasVoteLines = false
@@ -53,6 +57,8 @@ struct RecordedKinds: Sendable {
   /// The rank of the last line before the first gap.
   private(set) var firstGap: UInt64?
   private var latestRank: UInt64 = 0
+  /// The line of the latest event, if that is a start which shows nothing.
+  private var bareStart: SourcePosition?
 
   // MARK: - Questions
 
@@ -82,6 +88,11 @@ struct RecordedKinds: Sendable {
   /// Whether a program prints its steps, so that its lines can contradict a step, although their absence says nothing.
   var hasPrintedSteps: Bool { !isIncidental && isFromPrints && !hasOnlyStates }
 
+  /// Whether a line among states is one of them, which lists the change of its log in place of the whole log.
+  func continuesStates(_ event: TraceEvent, _ context: EventContext) -> Bool {
+    hasOnlyStates && showsOfficeInState && event.isState(in: context.dialect, context.symbols)
+  }
+
   /// Whether a server may drop entries that no leader has asked it to.
   var rollsBack: Bool {
     divergences.contains(.rollsBackAtElection) || divergences.contains(.rollsBackAtStepDown)
@@ -97,6 +108,7 @@ struct RecordedKinds: Sendable {
   mutating func note(_ dialect: SourceDialect) {
     if !dialect.isOrdered { isOrdered = false }
     if !dialect.isReadAsWritten { isReadAsWritten = false }
+    if !dialect.marksRestarts { marksRestarts = false }
     if !dialect.isComplete { declaresEveryEvent = false }
     if dialect.coverage != .whole { declaresEveryLine = false }
 
@@ -108,16 +120,23 @@ struct RecordedKinds: Sendable {
     divergences.formUnion(dialect.divergences)
   }
 
-  mutating func note(_ event: TraceEvent) {
+  /// - Parameter isState: whether the line counts as a state, whatever it says of its log.
+  mutating func note(_ event: TraceEvent, isState: Bool = false) {
     // A gap arrives as a start that no line shows.
     if event.isUnseen, event.isStart, event.observation.isEmpty {
       if firstGap == nil { firstGap = latestRank }
       return
     }
     latestRank = event.position.rank
+    // A start that shares its line with a state was only assumed.
+    if bareStart == event.position { marksRestarts = false }
+    bareStart = event.isStart && event.observation.isEmpty ? event.position : nil
     if event.observation.configuration.isKnown, !event.isStart { hasConfigurationLines = true }
     switch event.kind {
-    case .observed, .start, .stop, .crash, .serverNamed: return
+    case .start, .stop, .crash, .serverNamed: return
+    case .observed:
+      if event.shownRole?.isActive == true { showsOfficeInState = true }
+      return
     case .voteDecided(let vote):
       guard vote.isGranted, !vote.isPreVote else { break }
       if vote.candidate == event.server { hasOwnVoteLines = true } else { hasVoteLines = true }
@@ -133,6 +152,6 @@ struct RecordedKinds: Sendable {
       if case .appendEntriesResponse = message.body { hasAcknowledgements = true }
     default: break
     }
-    hasOnlyStates = false
+    if !isState { hasOnlyStates = false }
   }
 }

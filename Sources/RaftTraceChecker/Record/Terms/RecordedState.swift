@@ -6,7 +6,7 @@ struct RecordedState: Sendable {
   enum Deed: Sendable {
     case shows
     case starts
-    /// A reader has assumed a restart, which no line shows.
+    /// The next state suggests a restart, which no line shows.
     case mayStart
     /// Lines are missing here.
     case skips
@@ -58,12 +58,16 @@ struct RecordedState: Sendable {
   var statesConfiguration = false
   var log = KnownLog.unknown
   var vote: Observed<ServerID?> = .unknown
-  /// A printed vote that a habit may explain; the record makes it the `vote` unless it may be left over.
-  var withheldVote: Observed<ServerID?> = .unknown
-  /// Whether that vote repeats the one of the previous term.
+  /// Whether its line shows the values without the action that set them, so that a `Habit` may explain them.
+  var isState = false
+  /// Whether the vote repeats the one of the previous term.
   var mayBeLeftover = false
-  /// Whether the commit index is a printed one that a habit may explain.
-  var isCommitWithheld = false
+  /// Whether the line calls its server a candidate, and does not show that it has begun a campaign.
+  var mayPreVote = false
+  /// Whether a state has a lower commit index than the line before it, and no line marks a start.
+  var lowersCommit = false
+  /// The same for the applied index, which `RecordedHistory.appliedFalls` has.
+  var lowersApplied = false
   /// Whether states before this one were dropped.
   var followsDropped = false
   /// Whether its line stands for steps that have no states, such as those that `minimize` has removed, so that it is no step.
@@ -99,12 +103,11 @@ struct RecordedState: Sendable {
   var isMessage: Bool {
     [.sendsVoteRequest, .sendsVote, .sendsAsLeader, .sendsAcknowledgement].contains(deed)
   }
+  /// Whether no action on the line sets the term, the role or the vote.
+  var showsStanding: Bool { deed == .shows || isState }
   /// Whether the line records no action, and states the log.
   var isStateWithLog: Bool { deed == .shows && statesLog }
   var votedFor: ServerID? { vote.value ?? nil }
-
-  var isVoteWithheld: Bool { withheldVote.isKnown }
-  var printedVote: Observed<ServerID?> { withheldVote.or(vote) }
 
   func followsVoteReply(_ before: RecordedState) -> Bool {
     before.deed == .sendsVote && isStateWithLog && term == before.term
@@ -124,7 +127,8 @@ struct RecordedState: Sendable {
 
   private func hasStanding(of other: RecordedState) -> Bool {
     term == other.term && role == other.role && vote == other.vote && hidesVote == other.hidesVote
-      && withheldVote == other.withheldVote && configuration == other.configuration
+      && mayBeLeftover == other.mayBeLeftover && mayPreVote == other.mayPreVote
+      && configuration == other.configuration
   }
 }
 

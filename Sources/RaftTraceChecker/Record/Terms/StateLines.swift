@@ -86,6 +86,10 @@ struct StateLines {
       for: event, context, among: slots, showsTimeOfSupport: groups[context.group].kinds.showsTimeOfSupport)
   }
 
+  mutating func read(possibleStart start: TraceEvent, _ context: EventContext) {
+    readers[context.slot].read(possibleStart: start, context)
+  }
+
   /// Notes a server's values after a state, a start or an end.
   mutating func settle(slot: Int, at state: RecordedState?) { leads[slot].headway = Headway(state) }
 
@@ -168,7 +172,7 @@ extension Variables {
     self = []
     if event.observation.currentTerm.isKnown { insert(.term) }
     if event.shownRole != nil { insert(.role) }
-    if event.observation.votedFor.isKnown || event.withheld?.votedFor.isKnown == true { insert(.vote) }
+    if event.observation.votedFor.isKnown { insert(.vote) }
     if event.observation.lastLogIndex.isKnown || event.observedLog != nil { insert(.log) }
     if event.observation.commitIndex.isKnown { insert(.commit) }
   }
@@ -187,7 +191,7 @@ private struct Headway {
     guard let state else { return }
     term = state.term
     role = state.role
-    vote = state.printedVote.value ?? nil
+    vote = state.vote.value ?? nil
     lastEntryTerm = state.log.lastKnown.term
     reach = state.log.reach
     commitIndex = state.commitIndex

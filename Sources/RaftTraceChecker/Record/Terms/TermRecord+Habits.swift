@@ -14,6 +14,13 @@ extension TermRecord {
     return all
   }
 
+  /// Whether neither a declaration nor a line speaks against a restart that has no line.
+  var mayHideRestarts: Bool {
+    // The servers of an earlier test may still print among guessed records.
+    let isRuledOut = habits.isRuledOut(.restartsWithoutMark) && !kinds.isGuess
+    return !kinds.marksRestarts && !isRuledOut
+  }
+
   /// The fewest lines between the creation of an entry and a server's copy of it; nil if no copy follows its entry.
   func quickestCopy(inHistory number: Int) -> UInt32? {
     let states = histories[number].states

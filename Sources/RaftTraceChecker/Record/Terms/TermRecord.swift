@@ -61,8 +61,14 @@ struct TermRecord: Sendable {
   ) {
     self.group = group
     var histories = histories
+    var leaders: [Term: Set<ServerID>] = [:]
+    for history in histories {
+      for state in history.states where state.leads {
+        leaders[state.term, default: []].insert(history.server)
+      }
+    }
     for place in histories.indices {
-      histories[place].settleVotes(by: known, hasOnlyStates: kinds.hasOnlyStates)
+      histories[place].allow(for: known) { leaders[$1]?.contains($0) == true }
     }
     self.histories = histories
     self.kinds = kinds

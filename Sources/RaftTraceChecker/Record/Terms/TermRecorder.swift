@@ -26,15 +26,16 @@ struct TermRecorder {
     let slot = context.slot
     while groups.count <= context.group { groups.append(Group()) }
     if readers[slot].history.states.isEmpty {
-      readers[slot] = HistoryReader(of: event.server, isFromPrints: context.dialect.isFromPrints)
+      readers[slot] = HistoryReader(of: event.server)
       readers[slot].history.keepsEveryState = keepsEveryState
       groups[context.group].slots.append(slot)
       if stateLines.follows(group: context.group) { stateLines.add(readers[slot], slot: slot) }
     }
     groups[context.group].kinds.note(context.dialect)
-    let isState = event.isStateLine && !isDiagnostic
+    let isState =
+      !isDiagnostic && (event.isStateLine || groups[context.group].kinds.continuesStates(event, context))
     prepareStateLines(for: event, context, isState: isState)
-    groups[context.group].kinds.note(event)
+    groups[context.group].kinds.note(event, isState: isState)
     if context.state.isWhole, omitsEntries(before: event, context) {
       groups[context.group].kinds.omitsEntries = true
     }
@@ -57,6 +58,16 @@ struct TermRecorder {
     }
     if isState { return stateLines.settle(slot: slot, at: state) }
     stateLines.read(other: event, context, reaching: state)
+  }
+
+  /// Takes in a restart that no line marks, before the state that suggests it.
+  mutating func consider(possibleStart start: TraceEvent, _ context: EventContext) {
+    if context.slot < TurnRecorder.slotMaximum { keepLatestStates(inGroup: context.group) }
+    readers.markFrontier(before: context, among: groups[context.group].slots)
+    readers[context.slot].read(possibleStart: start, context)
+    guard stateLines.follows(group: context.group) else { return }
+    stateLines.read(possibleStart: start, context)
+    stateLines.settle(slot: context.slot, at: readers[context.slot].history.states.last)
   }
 
   /// Does what must precede the reading of an event into the history of all lines.

@@ -95,9 +95,9 @@ private struct Standing {
 
   /// Returns whether the state does more than to extend the last run of the log.
   mutating func update(to state: RecordedState) -> Bool {
-    let changesVote = state.printedVote.isKnown && state.printedVote != vote
+    let changesVote = state.vote.isKnown && state.vote != vote
     let changesMembers = state.configuration != nil && state.configuration != configuration
-    vote = state.printedVote.or(vote)
+    vote = state.vote.or(vote)
     configuration = state.configuration ?? configuration
     let changesLog = updateLog(to: state)
     return changesVote || changesMembers || changesLog
@@ -123,9 +123,9 @@ extension RecordedState {
   fileprivate func isOpen(after before: RecordedState) -> Bool {
     let followsUnseenSteps = isSummary || deed == .skips || deed == .mayStart
     let changesOffice = term != before.term || leads != before.leads
-    let lowersCommit = isCommitWithheld && !followsDropped && commitIndex < before.commitIndex
+    let lowersIndex = lowersCommit || lowersApplied
     let leadsOlderCommit = leads && commitsOlderEntry(after: before)
-    return isEvidence || followsUnseenSteps || changesOffice || lowersCommit || leadsOlderCommit
+    return isEvidence || followsUnseenSteps || changesOffice || lowersIndex || leadsOlderCommit
   }
 
   fileprivate func commitsOlderEntry(after before: RecordedState) -> Bool {

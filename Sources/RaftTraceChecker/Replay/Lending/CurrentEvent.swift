@@ -15,6 +15,7 @@ final class CurrentEvent {
   fileprivate var input = 0
   fileprivate var lineCount = 0
   fileprivate var isContinued = false
+  fileprivate var isState = false
   fileprivate var prior = CarriedState().implied
   fileprivate var isCorrected = false
   fileprivate var uncorrectedMessage: Message?
@@ -31,6 +32,7 @@ final class CurrentEvent {
     self.kinds = dialect.isComplete ? kinds : ShownKinds()
     self.lineCount = lineCount
     self.namesProcesses = namesProcesses
+    isState = event.isState(in: dialect, symbols)
     isCorrected = false
   }
 
@@ -69,6 +71,8 @@ extension EventReader {
   @inline(__always) var prior: TrackedState { current.prior }
   /// Whether an earlier event of the server comes from the same line, so that nothing happened between the two.
   @inline(__always) var isContinued: Bool { current.isContinued }
+  /// Whether the rules about states judge how the line's values follow from the earlier ones.
+  @inline(__always) var isState: Bool { current.isState }
   @inline(__always) var isCorrected: Bool { current.isCorrected }
   @inline(__always) var isComplete: Bool { dialect.isComplete }
   @inline(__always) var isAfter: Bool { state.moment == .after }

@@ -11,6 +11,8 @@ struct Promises {
     var isStored: Bool
     /// Whether it only follows from the server becoming a candidate.
     var isImplied: Bool
+    /// Whether a state or a start shows it, so that a `Habit` may explain it.
+    var isShown: Bool
     /// The line that proves it stored, if that is not its own.
     var storage: Witness?
     /// The response that promises it.
@@ -25,6 +27,14 @@ struct Promises {
     let incarnation: UInt32
     let isStored: Bool
     let isImplied: Bool
+  }
+
+  /// The value of the vote's field in a state.
+  struct ShownVote {
+    let term: Term
+    let candidate: ServerID?
+    /// Whether the field has kept it from an earlier term.
+    let mayBeLeftover: Bool
   }
 
   /// A claim that the server's log matches the log of a term's leader up to an index.
@@ -57,6 +67,8 @@ struct Promises {
   @Indirect var recovered: (term: Term, witness: Witness)?
   /// By ascending term.
   var votes: [Vote] = []
+  /// That of the latest state since the last marked start.
+  var shownVote: ShownVote?
   /// The latest term whose vote was reported as forgotten.
   var forgottenVote: Term?
   /// The last entry that the log holds for certain; a request of a later term may remove it.

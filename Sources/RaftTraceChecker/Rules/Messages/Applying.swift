@@ -154,7 +154,8 @@ final class Applying: EventReader {
     guard let before, let applied = state.lastApplied.value else { return }
     let recordsEachApply = kinds.showsApplied && kinds.showsLogs
     let risesUnrecorded = applied > before && recordsEachApply && event.name != .snapshotInstalled
-    guard applied < before || risesUnrecorded else { return }
+    let falls = applied < before && !isState
+    guard falls || risesUnrecorded else { return }
     recorder.refute(.appliedThrough(applied), missOfOrder(applied, expected: before))
   }
 

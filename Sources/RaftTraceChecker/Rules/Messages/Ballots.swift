@@ -49,7 +49,10 @@ final class Ballots: EventReader {
         statement, missOfFirstVote(for: candidate, in: ballot.term), because: handling.receipt, lastLines.log,
         lastLines.role)
     }
-    checkKept(ballot, statement, unless: MissingStep(step), request: handling.receipt)
+    let followsShownVote = isState && promises[ballot.term]?.isShown != false
+    if !followsShownVote {
+      checkKept(ballot, statement, unless: MissingStep(step), request: handling.receipt)
+    }
     implied.cast(ballot)
     if ballot.candidate == event.server { voting.ownVoteTerm = ballot.term }
     lastLines.vote = event.witness(statement)

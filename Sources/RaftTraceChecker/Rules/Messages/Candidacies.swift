@@ -143,7 +143,10 @@ final class Candidacies: EventReader {
     let roleInTerm = carried.after.assumedRole.flatMap { $0.value.term == term ? $0 : nil }
     let earlier = event.isStart ? nil : roleInTerm
     guard earlier?.value.role != .candidate else { return }
+    // Any other state may be that of a pre-candidate.
+    let beginsCampaign = carried.after.term.isKnownBelow(term) && state.votedFor == .known(event.server)
     recorder.credit(.candidateRaisesTerm)
+    guard beginsCampaign || !isState else { return }
     if let earlier, earlier.value.role != .preCandidate {
       recorder.violate(
         .campaignWithoutNewTerm(event.server, term), earlier.witness(.inTerm(term)), candidacy(in: term))

@@ -55,7 +55,7 @@ final class CommitIndex: EventReader {
     }
     guard !event.isStart, let earlier = carried.after.commitIndex else { return }
     recorder.credit(.commitDoesNotFall)
-    guard commit < earlier.value else { return }
+    guard commit < earlier.value, !isState else { return }
     recorder.violate(
       .commitFell(event.server, from: earlier.value, to: commit), earlier.commitWitness,
       event.witness(ofCommit: commit))

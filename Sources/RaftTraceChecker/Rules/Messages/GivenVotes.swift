@@ -22,7 +22,27 @@ final class GivenVotes: EventReader {
     _secondVotes = Writable(wiring.state.group.secondVotes)
   }
 
+  /// Gives up a shown vote when the next state has another value, because `PromiseJudge` judges that step.
+  func followShownVote() {
+    guard isState || event.isStart || event.summarizes != nil else { return }
+    guard case .known(let vote) = state.votedFor, let term = state.currentTerm.value else {
+      if event.isStart { promises.shownVote = nil }
+      return
+    }
+    let earlier = promises.shownVote
+    let keepsTerm = earlier?.term == term
+    let keepsValue = earlier?.candidate == vote
+    if isState, keepsTerm, !keepsValue, earlier?.candidate != nil, promises[term]?.isShown == true {
+      promises[term] = nil
+    }
+    let isOwn = vote == event.server && event.shownRole?.isActive == true
+    let isFromEarlierTerm = keepsTerm ? earlier?.mayBeLeftover == true : (earlier?.term).isKnownBelow(term)
+    let mayBeLeftover = vote != nil && keepsValue && isFromEarlierTerm && !isOwn
+    promises.shownVote = Promises.ShownVote(term: term, candidate: vote, mayBeLeftover: mayBeLeftover)
+  }
+
   func followVotes() {
+    if isState, promises.shownVote?.mayBeLeftover == true { return recorder.credit(.voteIsKept) }
     let votes = event.ownVotes
     if let first = votes.0 { enterVote(first) }
     if let second = votes.1 { enterVote(second) }
@@ -47,7 +67,8 @@ final class GivenVotes: EventReader {
       shown.isImplied ? .becameCandidate(shown.term) : .voted(candidate: shown.candidate, shown.term))
     promises[shown.term] = Promises.Vote(
       term: shown.term, candidate: shown.candidate, witness: line, incarnation: knownPromises.incarnation,
-      isStored: storesAtOnce || event.isStart, isImplied: shown.isImplied)
+      isStored: storesAtOnce || event.isStart, isImplied: shown.isImplied,
+      isShown: isState || event.isStart || event.summarizes != nil)
     voting.votedTerm = max(voting.votedTerm ?? shown.term, shown.term)
     guard let earlier, OneVote.judge(vote: shown.candidate, after: earlier.candidate) == .contradicted else {
       return

@@ -124,6 +124,7 @@ final class RecoveredState: EventReader {
   }
 
   private func checkRecoveredVote(in term: Term) {
+    if isState, promises.shownVote?.mayBeLeftover == true { return }
     guard case .known(let vote) = state.votedFor, let standing = promises.standing(in: term),
       OneVote.judge(vote: vote, after: standing.candidate) == .contradicted,
       case (let given, let line, let restart?)? = knownPromises.bindingVote(in: term)

@@ -42,7 +42,7 @@ final class Roles: EventReader {
 
   /// Takes in the role that a line shows as its server's state.
   func settleRole() {
-    guard let shown = event.shownRole else {
+    guard let shown = mayAskForPreVotes ? .preCandidate : event.shownRole else {
       // Within a term a candidate may win or yield and a leader may step down, but no server begins a campaign.
       guard !isContinued, !kinds.showsRoles, implied.role?.isPassive == false else { return }
       transitions.leaveLeadership(mayContinue: true)
@@ -63,6 +63,13 @@ final class Roles: EventReader {
     // Another thread may log the state late, unless role changes are logged before their effects.
     implied.assume(implied.logged.contains(.termChange) ? shown : nil)
     lastLines.role = event.witness(statement)
+  }
+
+  /// Whether a state calls its server a candidate, although it has neither raised its term nor cast its first vote.
+  private var mayAskForPreVotes: Bool {
+    guard isState, implied.isExact, event.shownRole == .candidate else { return false }
+    let castsOwnVote = implied.vote == .known(nil) && state.votedFor == .known(event.server)
+    return implied.role.isKnownToDiffer(from: .candidate) && !castsOwnVote
   }
 
   /// Takes in the line of a change of role.

@@ -144,10 +144,12 @@ struct Electorate: Sendable {
 }
 
 extension TermRecord {
-  /// Whether each printed state of a server lists the voters, so that it is known to be none of them if it is missing.
+  /// Whether each state of a server lists the voters, so that it is known to be none of them if it is missing.
   fileprivate func printsConfigurations(of server: ServerID) -> Bool {
-    guard kinds.isFromPrints, let history = histories(of: server).sole else { return false }
-    return histories[history].states.allSatisfy { $0.statesConfiguration || $0.deed == .starts }
+    guard let history = histories(of: server).sole else { return false }
+    let states = histories[history].states
+    return states.contains(where: \.statesConfiguration)
+      && states.allSatisfy { $0.statesConfiguration && $0.showsStanding || $0.isRestart }
   }
 
   /// False if lines show only changes, so that a server may use, or return to, the configuration before them.

@@ -77,6 +77,21 @@ package struct FaultyStep: Hashable, Sendable {
         server, index, term, acknowledgements: tally.supporters.count, voters: tally.voterCount)
     case .commitsOldTerm(let entry, _):
       return .commitsOldTerm(leader: server, term, entry.index, entryTerm: entry.term)
+    default: return needs.isEmpty ? clashOfStates : nil
+    }
+  }
+
+  /// What two states of the server contradict; nil if the replay judges the step.
+  var clashOfStates: Clash? {
+    guard bearsOnVerdict else { return nil }
+    let server = step.server
+    switch fault {
+    case .lowersTerm(let had, let now, inRestart: false): return .termFell(server, from: had, to: now)
+    case .lowersCommit(let had, let now): return .commitFell(server, from: had, to: now)
+    case .votesTwice(let first, let second): return .twoVotes(voter: server, first, second, term)
+    case .forgetsVote(let first, inRestart: false):
+      guard let laterVote else { return .voteForgotten(voter: server, given: first, now: nil, term) }
+      return .twoVotes(voter: server, first, laterVote, term)
     default: return nil
     }
   }
@@ -95,7 +110,8 @@ package struct FaultyStep: Hashable, Sendable {
     case .forgetsVote(let candidate, _): return miss(.server(candidate), .server(nil))
     case .votesTwice(let first, let second): return miss(.server(first), .server(second))
     case .lowersTerm(let had, let term, _): return miss(.term(had), .term(term))
-    case .lowersCommit(let had, let index): return miss(.index(had), .index(index))
+    case .lowersCommit(let had, let index), .lowersApplied(let had, let index):
+      return miss(.index(had), .index(index))
     case .appliesAgain(let index, let last): return miss(.index(last.next), .index(index))
     case .votesForStaleLog(_, let theirs, let own): return miss(.position(own), .position(theirs))
     case .fewVotes(let tally), .fewCopies(_, let tally):

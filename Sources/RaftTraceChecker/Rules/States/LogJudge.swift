@@ -127,7 +127,7 @@ struct LogJudge {
     guard step.isInTime else { return true }
     let isUnmarked = restart.map { judge.record[$0].deed == .mayStart } ?? true
     if isUnmarked, judge.excludes(.restartsWithoutMark) { return false }
-    let keepsCommit = step.before.commitIndex > .zero && !step.after.isCommitWithheld
+    let keepsCommit = step.before.commitIndex > .zero && !step.after.lowersCommit
     if restart == nil, keepsCommit, judge.excludes(.keepsCommitInRestart) { return false }
     if losesOwnCommit, judge.assumes(.durability) { return false }
     return restart == nil || !judge.excludes(.losesUnsentEntries)

@@ -1,10 +1,10 @@
 import SafetyRules
 
-/// Asks rule 1 about a step, and whether a running server keeps its commit index.
+/// Asks rule 1 about a step, and whether a running server keeps its commit index and its applied index.
 ///
-/// Raft §5.1, §5.2 and Figure 2 (persistent state). It takes one `RecordedStep`, and gives `RecordJudge` an outcome, or nil if the step has
-/// nothing to keep. `OneVote` decides. A *withheld* vote or commit index is a printed one that a `Habit` may explain: the replay has not
-/// seen it, so only a finding about such a value bears on the verdict from here. `WrongStepTests` and `HabitSurveyTests` test it.
+/// Raft §5.1, §5.2 and Figure 2 (State). It takes one `RecordedStep`, and gives `RecordJudge` an outcome, or nil if the step has nothing
+/// to keep. `OneVote` decides. It is the only judge of a value that a state shows, because a `Habit` may explain such a value. The replay
+/// judges recorded actions, and a finding about one of those only explains damage. `WrongStepTests` and `HabitSurveyTests` test it.
 struct PromiseJudge {
   private typealias Place = TermRecord.Place
 
@@ -37,21 +37,37 @@ struct PromiseJudge {
     return secondVote(for: vote, after: given, givenAt: origin)
   }
 
-  /// Whether a printed commit index falls although its server has not restarted.
+  /// Whether a shown commit index falls although its server has not restarted.
   var commitIndex: RecordJudge.Outcome? {
     let before = step.beforeAssumedRestart ?? step.before
-    let isWithheld = step.before.deed == .mayStart || step.after.isCommitWithheld
-    // A restart may be among the states that were dropped.
-    guard isWithheld, judge.record.kinds.hasOnlyStates, !step.after.followsDropped else { return nil }
-    let falls = step.after.showsCommit && step.after.commitIndex < before.commitIndex
+    let falls = step.after.lowersCommit && step.after.commitIndex < before.commitIndex
     guard falls, step.after.term >= before.term else { return nil }
-    guard judge.relies(onAbsenceOf: .restartsWithoutMark), step.isInTime else { return .unknown }
+    // A restart ends a leadership.
+    let keepsOffice = before.leads && step.after.leads && step.after.term == before.term
+    guard keepsOffice || followsInOneProcess else { return .unknown }
 
     let earlier = step.past.drop { judge.record[$0].isRestart }
     let origin = earlier.prefix { judge.record[$0].commitIndex == before.commitIndex }.last
     let fault = RuleFault.lowersCommit(from: before.commitIndex, to: step.after.commitIndex)
     let shown = judge.record.witness(.commitIs(step.after.commitIndex), at: step.place)
     return step.wrong(fault, shown, because: [origin.map(judge.record.commitWitness)])
+  }
+
+  /// The same for a shown applied index.
+  var appliedIndex: RecordJudge.Outcome? {
+    let falls = judge.record.histories[step.place.history].appliedFalls
+    guard let fall = falls[step.after.position], step.beforeAssumedRestart == nil else { return nil }
+    guard followsInOneProcess || judge.assumes(.noHabits) else { return .unknown }
+    let shown = judge.record.witness(.appliedThrough(fall.index), at: step.place)
+    let origin = fall.earlier.witness(.appliedThrough(fall.earlier.value))
+    return step.wrong(.lowersApplied(from: fall.earlier.value, to: fall.index), shown, because: [origin])
+  }
+
+  /// Whether the state is neither the first after a restart that has no line, nor an earlier one that was printed late.
+  private var followsInOneProcess: Bool {
+    if judge.record.kinds.marksRestarts { return true }
+    guard !judge.record.mayHideRestarts else { return false }
+    return judge.relies(onAbsenceOf: .restartsWithoutMark) && step.isInTime
   }
 
   // MARK: - A term that falls
@@ -64,33 +80,35 @@ struct PromiseJudge {
     let fault = RuleFault.lowersTerm(from: step.before.term, to: step.after.term, inRestart: restart != nil)
     let marked = restart.map(judge.record.startWitness) ?? shown
     let lines = [earlier.map(judge.record.voteWitness), restart == step.place ? nil : shown]
-    let excludesUnsentTerm = judge.relies(onAbsenceOf: .losesUnsentTerm) || isRunning
-    return step.wrong(fault, marked, because: lines) {
-      $0.bearsOnVerdict = excludesUnsentTerm && step.isInTime
-    }
+    let isNeverSaved = judge.relies(onAbsenceOf: .losesUnsentTerm) && step.isInTime
+    return step.wrong(fault, marked, because: lines) { $0.bearsOnVerdict = isRunning || isNeverSaved }
   }
 
-  /// Whether a printed term falls without a sign of a restart; no server stores its commit index and not its term.
+  /// Whether a shown term falls without a restart.
   private var isRunning: Bool {
-    guard let earlier = step.beforeAssumedRestart, judge.assumes(.answers) else { return false }
-    guard judge.record.kinds.hasOnlyStates, !judge.record.kinds.isGuess else { return false }
+    guard let earlier = step.beforeAssumedRestart, step.after.isState else { return false }
+    if followsInOneProcess { return true }
+    guard judge.assumes(.answers), !judge.record.kinds.isGuess, step.isInTime else { return false }
+    // No server stores its commit index and not its term.
     return earlier.commitIndex > .zero && step.after.commitIndex >= earlier.commitIndex
   }
 
   // MARK: - A vote that changes
 
-  private func isWithheld(voteAt origin: Place) -> Bool {
-    step.after.isVoteWithheld || judge.record[origin].isVoteWithheld
+  /// Whether no recorded action gives this vote or the earlier one.
+  private func followsShownVote(at origin: Place) -> Bool {
+    let earlier = judge.record[origin]
+    return step.after.isState && (earlier.isState || earlier.deed == .starts || earlier.isSummary)
   }
 
   private func secondVote(for vote: ServerID, after given: ServerID, givenAt origin: Place)
     -> RecordJudge.Outcome
   {
-    let isWithheld = isWithheld(voteAt: origin)
-    if isWithheld, !isVote(at: step.place) { return .unknown }
+    let isShown = followsShownVote(at: origin)
+    if isShown, !isSecondVote(at: step.place, after: origin) { return .unknown }
     let lines = [origin, step.place].map(judge.record.voteWitness)
     return step.wrong(.votesTwice(first: given, second: vote), lines[1], because: lines) {
-      $0.bearsOnVerdict = isWithheld
+      $0.bearsOnVerdict = isShown
     }
   }
 
@@ -115,19 +133,16 @@ struct PromiseJudge {
   /// A vote that is gone although no line marks a restart.
   private func clearedVote(for given: ServerID, givenAt origin: Place) -> RecordJudge.Outcome {
     let next = nextVote(after: given)
-    let isWithheld = isWithheld(voteAt: origin)
-    let isReplaced = next.map(isVote) == true
+    let isShown = followsShownVote(at: origin)
+    let isReplaced = next.map { isSecondVote(at: $0, after: origin) } == true
     let isNeverSaved = step.seemsRestarted && judge.relies(onAbsenceOf: .losesUnsentVote)
-    let mayBeHabit = isWithheld && !judge.excludes(.clearsVote)
+    let mayBeHabit = isShown && !judge.excludes(.clearsVote)
     if mayBeHabit, !isReplaced, !isNeverSaved { return .unknown }
     let lines = [origin, step.place].map(judge.record.voteWitness)
-    // The replay has seen both votes, unless one of them is withheld.
-    let isNextSeen = next.map { judge.record[$0].isVoteWithheld } == false
-    let isSeenByReplay = isNextSeen && !judge.record[origin].isVoteWithheld
     return step.wrong(
       .forgetsVote(given, inRestart: false), lines[1], because: lines + [next.map(judge.record.voteWitness)]
     ) { faulty in
-      faulty.bearsOnVerdict = isWithheld && !isSeenByReplay
+      faulty.bearsOnVerdict = isShown
       faulty.seemsRestarted = step.seemsRestarted
       faulty.laterVote = next.flatMap { judge.record[$0].votedFor }
     }
@@ -158,11 +173,35 @@ struct PromiseJudge {
     rest.dropFirst().contains { judge.record[$0].votedFor == candidate }
   }
 
+  /// Whether a state shows a vote, although the server has given the one at `origin`.
+  private func isSecondVote(at place: Place, after origin: Place) -> Bool {
+    let given = judge.record[origin].votedFor
+    // A candidate may crash before it has asked anyone for a vote.
+    let mayBeUnsent = step.seemsRestarted && given.mayEqual(step.server) && !judge.assumes(.durability)
+    if mayBeUnsent { return false }
+    if isVote(at: place) { return true }
+    guard let given, let rival = judge.record[place].votedFor else { return false }
+    let haveBothWon = [given, rival].allSatisfy { judge.record.office(of: $0, in: step.after.term) != nil }
+    return haveBothWon || isShownAsCandidate(rival, at: judge.record[place].position)
+  }
+
+  /// Whether a server's last state before a line of the same file is that of a candidate in the step's term.
+  private func isShownAsCandidate(_ server: ServerID, at line: SourcePosition) -> Bool {
+    judge.record.places(of: server, in: step.after.term).contains { place in
+      let state = judge.record[place]
+      guard state.role == .candidate, state.position.file == line.file, state.position < line else {
+        return false
+      }
+      return judge.record.place(after: place).map { line < judge.record[$0].position } ?? true
+    }
+  }
+
   /// Whether the first state with a name in the field of the vote shows a vote, and not the server's leader.
   private func isVote(at place: Place) -> Bool {
     guard let later = RecordedStep(at: place, by: judge), let candidate = later.after.votedFor else {
       return false
     }
+    if later.after.deed == .votes || later.after.deed == .sendsVote { return true }
     if candidate == step.server || later.excludesNamingLeader { return true }
     if let office = judge.record.office(of: candidate, in: later.after.term) {
       return later.precedes(office.election)

@@ -17,6 +17,7 @@ struct RecordJudge: Sendable {
     case commitQuorum
     case learnedCommit
     case commitIndex
+    case appliedIndex
   }
 
   enum Outcome {
@@ -94,6 +95,7 @@ struct RecordJudge: Sendable {
     case .commitQuorum: return CommitJudge(step).quorum
     case .learnedCommit: return CommitJudge(step).learned
     case .commitIndex: return PromiseJudge(step).commitIndex
+    case .appliedIndex: return PromiseJudge(step).appliedIndex
     }
   }
 
@@ -270,7 +272,8 @@ extension RecordedState {
         leads && before.leads && before.log.lastKnown.term == term && log.lastKnown.term == term
       if !extendsOwnRun { body(.addition) }
     }
-    if isCommitWithheld || before.deed == .mayStart { body(.commitIndex) }
+    if lowersCommit { body(.commitIndex) }
+    if lowersApplied { body(.appliedIndex) }
     guard commitIndex > before.commitIndex, !isRestart, deed != .installs else { return }
     guard leads else { return body(.learnedCommit) }
     body(.commitTerm)

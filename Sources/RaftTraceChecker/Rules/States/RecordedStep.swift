@@ -60,16 +60,14 @@ struct RecordedStep {
 
   // MARK: - Habits that may explain the step
 
-  /// The last state before a restart that a reader has assumed at this step.
+  /// The last state before a restart that this step suggests.
   var beforeAssumedRestart: RecordedState? {
     before.deed == .mayStart ? previous.previous.map { judge.record[$0] } : nil
   }
 
   /// Whether the step looks like a restart, in a run that need not mark its restarts.
   var seemsRestarted: Bool {
-    guard let earlier = beforeAssumedRestart, !judge.record.habits.isRuledOut(.restartsWithoutMark) else {
-      return false
-    }
+    guard let earlier = beforeAssumedRestart, judge.record.mayHideRestarts else { return false }
     return after.commitIndex == .zero || after.term < earlier.term
   }
 

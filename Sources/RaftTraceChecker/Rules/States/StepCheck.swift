@@ -22,6 +22,7 @@ struct StepCheck {
   /// The steps that were added to the replay's findings.
   private(set) var proven: [FaultyStep] = []
   private(set) var suspected: [SuspectedStep] = []
+  private(set) var excused = ExcusedStates()
   private(set) var unusedEvidence: [UnusedEvidence] = []
   /// Whether a commit was compared with the lines of another server.
   private(set) var comparesCommits = false
@@ -38,6 +39,21 @@ struct StepCheck {
   }
 
   private init(_ symbols: TraceSymbols) { self.symbols = symbols }
+
+  /// The properties that a state would violate but for a habit, each with what would decide it.
+  var doubtedProperties: [PropertyKind: String] {
+    var needs: [PropertyKind: String] = [:]
+    for kind in [PropertyKind.termMonotonic, .commitMonotonic] where !excused.losses.isEmpty {
+      needs[kind] = "whether a reset term or commit index means a restart"
+    }
+    for kind in [PropertyKind.commitMonotonic, .applyInOrder] where excused.commitFall != nil {
+      needs[kind] = "whether a lower term or index was printed late"
+    }
+    for kind in suspected.compactMap(\.faulty.clashOfStates?.repeatedProperty) {
+      needs[kind] = "the action behind a value that a state shows"
+    }
+    return needs
+  }
 
   /// What a check of a record would find.
   static func gravity(of record: TermRecord, _ symbols: TraceSymbols) -> Gravity {
@@ -64,6 +80,7 @@ struct StepCheck {
     add(findings.proven, of: record, to: &replayed)
     credit(findings, judge)
     noteUnjudged(in: record)
+    excused.consider(record)
     if raisesSuspicions(record) { suspected += findings.suspected }
     if raisesSuspicions(record) { suspected += repeatedApply(in: replayed, record).asList }
     if record.kinds.hasPrintedSteps { suspected += contradictedAsWritten(record) }

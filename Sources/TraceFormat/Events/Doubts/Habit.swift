@@ -17,6 +17,11 @@ package enum Habit: CaseIterable, Sendable {
   /// A candidate gives up its own vote.
   case withdrawsOwnVote
 
+  // The field of the role
+
+  /// A server shows the role of a candidate while it only asks for pre-votes (dissertation §9.6).
+  case callsPreCandidateCandidate
+
   // Restarts
 
   /// A server restarts without a line that says so.

@@ -8,30 +8,21 @@ final class EventContent: Hashable, Sendable {
     let clock: Observed<VectorClock>
     let volatileState: VolatileState?
     let observedLog: ObservedLog?
-    let withheld: WithheldValues?
 
     /// Nil if all are absent, so that equal events have equal extras; a failable initializer would allocate first.
-    static func make(
-      clock: Observed<VectorClock>, _ state: VolatileState?, _ log: ObservedLog?,
-      withheld: WithheldValues? = nil
-    ) -> Extras? {
-      let isEmpty = !clock.isKnown && state == nil && log == nil && withheld == nil
-      return isEmpty ? nil : Extras(clock: clock, state, log, withheld)
+    static func make(clock: Observed<VectorClock>, _ state: VolatileState?, _ log: ObservedLog?) -> Extras? {
+      let isEmpty = !clock.isKnown && state == nil && log == nil
+      return isEmpty ? nil : Extras(clock: clock, state, log)
     }
 
-    private init(
-      clock: Observed<VectorClock>, _ volatileState: VolatileState?, _ observedLog: ObservedLog?,
-      _ withheld: WithheldValues?
-    ) {
+    private init(clock: Observed<VectorClock>, _ volatileState: VolatileState?, _ observedLog: ObservedLog?) {
       self.clock = clock
       self.volatileState = volatileState
       self.observedLog = observedLog
-      self.withheld = withheld
     }
 
     static func == (a: Extras, b: Extras) -> Bool {
       a.clock == b.clock && a.volatileState == b.volatileState && a.observedLog == b.observedLog
-        && a.withheld == b.withheld
     }
 
     func hash(into hasher: inout Hasher) {

@@ -64,15 +64,6 @@ public struct TraceEvent: Hashable, Sendable {
     set { setExtras(clock: clock, volatileState, newValue) }
   }
 
-  /// What the line prints besides its observation; nil if no value is in doubt.
-  package var withheld: WithheldValues? {
-    get { content.extras?.withheld }
-    set {
-      let extras = EventContent.Extras.make(clock: clock, volatileState, observedLog, withheld: newValue)
-      content = EventContent(kind, observation, extras)
-    }
-  }
-
   /// Replaces what the event shows at the cost of setting one property.
   package mutating func show(_ kind: EventKind, _ observation: Observation, log: ObservedLog?) {
     setContent(kind, observation, EventContent.Extras.make(clock: clock, volatileState, log))
@@ -88,8 +79,7 @@ public struct TraceEvent: Hashable, Sendable {
 
   private mutating func setExtras(clock: Observed<VectorClock>, _ state: VolatileState?, _ log: ObservedLog?)
   {
-    content = EventContent(
-      kind, observation, EventContent.Extras.make(clock: clock, state, log, withheld: withheld))
+    content = EventContent(kind, observation, EventContent.Extras.make(clock: clock, state, log))
   }
 
   public init(

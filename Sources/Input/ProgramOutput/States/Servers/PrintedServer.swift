@@ -2,54 +2,33 @@ import TraceEvents
 import TraceIO
 import TraceReading
 
-/// Turns the records of one server into events.
+/// Transcribes the records of one server.
 ///
 /// Any steps and restarts may lie between two records, so each is an observation and no step is derived from it.
-/// A value that a correct program could have printed with another meaning stays unknown, or is withheld (law 1).
+/// A value stays unknown only if its notation is open; whether it may follow the earlier ones is for the checker to judge.
 /// Tested by `PrintedStateTests`.
 struct PrintedServer {
   private(set) var record = StateRecord()
+  /// The event of that record, unless it marks a start.
+  var event: TraceEvent?
   private var log = ServerLog()
-  private var commits = ServerCommits()
-  private var ballot = PrintedBallot()
-  /// Whether it prints the role of a candidate, but may only be asking for pre-votes.
-  private var mayPreVote = false
-  /// Whether its latest record has a lower term or commit index, which a repetition shows to be no late print.
-  private var hasJustFallen = false
-  /// The number of elections and commits that the file had shown at its latest event.
-  var decisionCount = 0
+  /// The latest commit index that could be read, in the paper's numbering.
+  private var commit = 0
 
   /// What a record shows.
   struct Reading {
     var observation = Observation()
     var log: ObservedLog?
-    var withheld = WithheldValues()
-    /// Whether the server has lost state that only a restart may lose.
-    var needsRestart = false
-    /// Whether its commit index is back where a restart puts it, although it has lost nothing else.
-    var seemsRestarted = false
-    /// Whether a new term has cleared its vote.
-    var dropsOldVote = false
     var hasUnplacedLog = false
     var hasUnreadLog = false
     var hidesCommands = false
-    var mayPreVote = false
-    /// Whether a commit was left out that is wrong only if the index counts from 1.
-    var withholdsCommit = false
-  }
-
-  /// The server after a restart that a line marks.
-  func restarted(into new: StateRecord) -> PrintedServer {
-    var next = PrintedServer()
-    next.ballot = ballot.restarted(from: record, into: new)
-    return next
+    /// Whether a leader's new commit index was not read, because it is wrong only if it counts from 1.
+    var hasAmbiguousCommit = false
   }
 
   /// Whether a record differs from the latest one only in its time and its event.
   func isRepeated(by new: StateRecord) -> Bool {
-    guard !hasJustFallen, record.role == new.role, record.fields.count == new.fields.count else {
-      return false
-    }
+    guard record.role == new.role, record.fields.count == new.fields.count else { return false }
     guard record[.commitIndex] == new[.commitIndex], record.value(.log) == new.value(.log) else {
       return false
     }
@@ -60,78 +39,59 @@ struct PrintedServer {
     }
   }
 
-  /// Whether a record shows an election, or a leader's commit.
-  func decides(in new: StateRecord) -> Bool {
-    guard new.role == .leader else { return false }
-    return record.role != .leader || new[.commitIndex] != record[.commitIndex]
-  }
-
-  /// - Parameter campaigns: whether the server of a name is known to be a candidate in the record's term.
-  mutating func read(
-    _ printed: StateRecord, _ states: PrintedStates, _ names: ServerAliases, campaigns: (String) -> Bool
-  ) -> Reading {
-    var new = printed
+  mutating func read(_ new: StateRecord, _ states: PrintedStates, _ names: ServerAliases) -> Reading {
+    // The log of an earlier term does not continue the latest one, so that one gives it no indices.
+    if record[.term].isKnownAbove(new[.term] ?? 0) { self = PrintedServer() }
     var reading = Reading()
-    let losesTerm = record[.term].isKnownAbove(new[.term] ?? 0)
-    if losesTerm {
-      self = PrintedServer()
-      reading.needsRestart = true
-    }
-    reading.observation.moment = .after
     reading.observation.currentTerm = Observed(new[.term].map(Term.init(printed:)))
-    log.read(new, highestCommit: commits.highest, states, names.symbols, into: &reading)
-
-    mayPreVote = new.role == .candidate && mayBePreVote(new, states)
-    reading.mayPreVote = mayPreVote
-    if mayPreVote { new.role = nil }
     reading.observation.role = Observed(new.role)
-
-    commits.read(new, after: record, states.numbering, into: &reading)
-    readVote(new, states, names, campaigns, &reading)
-    let losesCommit = printed[.commitIndex].map(record[.commitIndex].isKnownAbove) == true
-    hasJustFallen = reading.needsRestart || losesCommit
-    record = printed
+    reading.observation.votedFor = Self.vote(in: new, states, names)
+    log.read(new, highestCommit: commit, states, names.symbols, into: &reading)
+    readIndices(of: new, states.numbering, into: &reading)
+    record = new
     return reading
   }
 
-  /// A candidate raises its term and votes for itself; a server that has not is asking for pre-votes (dissertation §9.6).
-  ///
-  ///     node=n1 term=3 role=follower  votedFor=n2
-  ///     node=n1 term=3 role=candidate votedFor=n2
-  private func mayBePreVote(_ new: StateRecord, _ states: PrintedStates) -> Bool {
-    func votesForItself(_ record: StateRecord) -> Bool {
-      record.value(.vote)?.serverName.flatMap(states.server) == new.server
+  private static func vote(in record: StateRecord, _ states: PrintedStates, _ names: ServerAliases)
+    -> Observed<ServerID?>
+  {
+    guard let printed = record.value(.vote) else { return .unknown }
+    guard let name = printed.serverName else { return .known(nil) }
+    guard let server = states.server(called: name) else {
+      return printed.number == -1 ? .known(nil) : .unknown
     }
-    let keepsTerm = new[.term] == record[.term]
-    let wasNoCandidate = record.role != .candidate || mayPreVote
-    var castsOwnVote: Bool { !votesForItself(record) && votesForItself(new) }
-    let campaignsInOldTerm = keepsTerm && wasNoCandidate && !castsOwnVote
-    if new[.term] == 0 || campaignsInOldTerm {
-      if record.role != .candidate { states.printsPreVotes = true }
-      return true
-    }
-    guard !keepsTerm, states.printsPreVotes else { return false }
-    // The server may have followed a leader of the new term between the two records.
-    let termHasLeader = log.lastEntryTerm == new[.term]
-    return termHasLeader || !votesForItself(new)
+    // Term 0 has no election, so a name there is the field's initial value.
+    return record[.term].isKnownAbove(0) ? .known(names.server(server)) : .unknown
   }
 
-  private mutating func readVote(
-    _ new: StateRecord, _ states: PrintedStates, _ names: ServerAliases, _ campaigns: (String) -> Bool,
-    _ reading: inout Reading
+  private mutating func readIndices(
+    of new: StateRecord, _ numbering: LogNumbering, into reading: inout Reading
   ) {
-    switch ballot.read(new, after: record, states, names.symbols.run.habits, campaigns: campaigns) {
-    case .unknown: break
-    case .none(let dropsOldVote):
-      reading.observation.votedFor = .known(nil)
-      reading.dropsOldVote = dropsOldVote
-    case .given(let name): reading.observation.votedFor = .known(names.server(name))
-    case .repeated(let name):
-      reading.withheld.votedFor = .known(names.server(name))
-      reading.withheld.repeatsOldVote = true
-    case .cleared: reading.withheld.votedFor = .known(nil)
-    case .changed(let name): reading.withheld.votedFor = .known(names.server(name))
+    guard let index = numbering.index(.commitIndex, of: new) else { return }
+    commit = index
+    // A program that counts from 0 has committed one more entry than its number says.
+    let mayBeOneAhead = new.role == .leader && numbering.isCommitOpen
+    if mayBeOneAhead, Self.precedesOwnEntry(index, in: reading) {
+      let keepsOffice = record.role == .leader && new[.term] == record[.term]
+      reading.hasAmbiguousCommit = keepsOffice && new[.commitIndex] != record[.commitIndex]
+      return
     }
+    reading.observation.commitIndex = .known(LogIndex(printed: index))
+    let isCountedLikeCommit = numbering.shift(of: .appliedIndex) == numbering.shift(of: .commitIndex)
+    guard isCountedLikeCommit, let applied = numbering.index(.appliedIndex, of: new) else { return }
+    reading.observation.lastApplied = .known(LogIndex(printed: applied))
+  }
+
+  /// Whether the entry at a commit index is of an older term, and the next one is the leader's own.
+  ///
+  /// This breaks Raft §5.4.2 if the program counts from 1, and is correct if it counts from 0:
+  ///
+  ///     role=leader term=3 log=[{term: 1}, {term: 3}] commitIndex=1
+  private static func precedesOwnEntry(_ commit: Int, in reading: Reading) -> Bool {
+    guard commit > 0, let entries = reading.log?.entries else { return false }
+    let terms = entries.drop { $0.index < LogIndex(printed: commit) }.prefix(2).map(\.term)
+    let own = reading.observation.currentTerm
+    return terms.first != own && terms.contains(own)
   }
 }
 
