@@ -10,7 +10,7 @@ struct ServerHistoryTests {
   /// The stored properties that are not compared on purpose, because they describe the recording or only serve reports.
   private static let ignored: Set = [
     "TraceEvent.position", "TraceEvent.time", "TraceEvent.alwaysLogs", "TraceEvent.summarizes",
-    "TraceEvent.skippedSteps", "TraceEvent.rpcNumber", "TraceEvent.scope", "Extras.clock", "Extras.withheld",
+    "TraceEvent.skippedSteps", "TraceEvent.rpcNumber", "TraceEvent.scope", "Extras.clock",
     "ClientOperation.shownValue",
   ]
 
