@@ -36,8 +36,8 @@ final class GivenVotes: EventReader {
       promises[term] = nil
     }
     let isOwn = vote == event.server && event.shownRole?.isActive == true
-    let isFromEarlierTerm = keepsTerm ? earlier?.mayBeLeftover == true : (earlier?.term).isKnownBelow(term)
-    let mayBeLeftover = vote != nil && keepsValue && isFromEarlierTerm && !isOwn
+    let isFromOtherTerm = !keepsTerm || earlier?.mayBeLeftover == true
+    let mayBeLeftover = vote != nil && keepsValue && isFromOtherTerm && !isOwn
     promises.shownVote = Promises.ShownVote(term: term, candidate: vote, mayBeLeftover: mayBeLeftover)
   }
 
