@@ -12,6 +12,12 @@ package struct SuspectedStep: Sendable {
 
   /// Whether lines contradict the step, so that the check is inconclusive; otherwise it lacks support, or may be a habit.
   package let isContradicted: Bool
+
+  /// Whether it departs from Figure 2 even if a habit makes it harmless, so that only its harm is in doubt.
+  package var isDeviation: Bool {
+    guard case .forgetsVote(_, inRestart: false) = faulty.fault else { return false }
+    return !faulty.seemsRestarted
+  }
 }
 
 /// What the six rules add to the verdict on one group.
