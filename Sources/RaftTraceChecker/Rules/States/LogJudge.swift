@@ -219,7 +219,11 @@ struct LogJudge {
       let entry = new.firstEntry(from: indices.lowerBound, where: { $0.term != term })
     else { return .init(support) }
     let shown = judge.record.logWitness(at: step.place)
-    return step.wrong(.createsInOtherTerm(entry), shown, because: [], indices: indices)
+    // The replay judges a recorded append, and `LeaderAppendOnly` an entry that is replaced.
+    let isShownAppend = step.after.isState && old.end.isKnownBelow(entry.index)
+    return step.wrong(.createsInOtherTerm(entry), shown, because: [], indices: indices) {
+      $0.bearsOnVerdict = isShownAppend
+    }
   }
 
   /// Compares the entry before the new ones with the log of the follower's leader, or else with that of their creator.

@@ -14,8 +14,6 @@ struct ServerLog {
   /// Whether the indices of those entries are known.
   private var isPlaced = false
 
-  var lastEntryTerm: Int? { entries.last?.term }
-
   /// - Parameter highestCommit: the server's commit index so far, which stands in for an unreadable one.
   mutating func read(
     _ new: StateRecord, highestCommit: Int, _ states: PrintedStates, _ symbols: TraceSymbols,
