@@ -51,6 +51,7 @@ enum TermExplanations {
         "Some safe programs print states that look wrong. check tests the whole run for each habit below, and cites the line that rules it out. A step that only such a habit would explain then gives INCONCLUSIVE, and VIOLATES with --every-step. While the habit is possible, the step gets only a remark.",
         "A safe program may keep its leader in the vote's field. This is ruled out if a server hears from the leader of its term and never shows it as its vote, and none shows it only after storing its entry.",
         "A safe program may show a vote after its term has ended. This is ruled out if a follower enters a term without a vote, and no repeated vote names a server that does not campaign.",
+        "A safe program may call a server that asks for pre-votes a candidate. A state whose candidate has not raised its term is read that way.",
         "A safe program may restart without a mark. This is ruled out if any start is marked.",
         "A safe program may restart without a sign. This is ruled out if a restart resets the commit index to 0, so a step that keeps it is no restart.",
         "A safe program may compact its log without printing an index. This is ruled out if no leader's log is shorter than its commit index, and each such follower regains its entries, or keeps its log or its sentinel to the end.",
