@@ -77,7 +77,8 @@ package struct BehaviorTrace {
   /// Records the events of one step.
   ///
   /// - Parameter packets: the messages that the step sends; nil to derive them from the model's rules.
-  package mutating func record(_ step: ModelStep, sent packets: [Packet]? = nil, clock: SimulatedClock? = nil) {
+  package mutating func record(_ step: ModelStep, sent packets: [Packet]? = nil, clock: SimulatedClock? = nil)
+  {
     let i = step.action.server ?? step.loser
     guard let i else { return }
     var story = StepStory(of: i, as: step.before[i], memories[Int(i.rawValue)], words)

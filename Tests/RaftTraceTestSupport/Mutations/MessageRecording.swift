@@ -19,7 +19,9 @@ package struct MessageRecording {
   /// - Parameters:
   ///   - showsState: whether each step is followed by its server's state, as a lab's `TraceState` gives it.
   ///   - followsGuide: whether it also has the configurations that come into use, and the operations of clients.
-  package init(_ steps: [ModelStep], of model: RaftModel, showsState: Bool = false, followsGuide: Bool = false) {
+  package init(
+    _ steps: [ModelStep], of model: RaftModel, showsState: Bool = false, followsGuide: Bool = false
+  ) {
     self.followsGuide = followsGuide
     var trace = BehaviorTrace(of: model, symbols: symbols)
     dialect.showsMessages = true

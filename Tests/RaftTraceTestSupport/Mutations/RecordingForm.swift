@@ -76,7 +76,8 @@ enum RecordingForm: String, CaseIterable {
     MessageRecording(steps, of: model, showsState: self == .messagesAndState, followsGuide: true)
   }
 
-  private static func allEvents(_ steps: [ModelStep], of model: RaftModel, _ symbols: TraceSymbols) -> [TraceEvent]
+  private static func allEvents(_ steps: [ModelStep], of model: RaftModel, _ symbols: TraceSymbols)
+    -> [TraceEvent]
   {
     var trace = BehaviorTrace(of: model, symbols: symbols)
     trace.begin(model.initialState)

@@ -141,6 +141,13 @@ package struct ReportJSON {
     }
   }
 
+  /// The numbers of those lines that are in a file.
+  private func lines(_ positions: [SourcePosition], in file: String) -> [Int] {
+    positions.map(context.symbols.located).filter { context.symbols.path(of: $0.file) == file }.map {
+      Int($0.line)
+    }
+  }
+
   private func writeViolations(to writer: inout JSONWriter) {
     writer.objects("violations", report.violations + report.ownRefutations) { write($1, to: &$0) }
   }
@@ -187,7 +194,8 @@ package struct ReportJSON {
         writer.member("unreadElectionLines", unread.count)
         writer.member("firstUnreadElectionLine", unread.firstLine)
       }
-      if !input.tally.assumedStarts.isEmpty { writer.member("assumedStarts", input.tally.assumedStarts) }
+      let starts = input.tally.assumedStarts + lines(report.excusedStates.losses, in: input.file)
+      if !starts.isEmpty { writer.member("assumedStarts", starts) }
       if let example = input.tally.unreadSteps.example {
         writer.object("unreadSteps") {
           $0.member("count", input.tally.unreadSteps.count)
@@ -200,7 +208,8 @@ package struct ReportJSON {
           writer.member("meaning", field.meaning)
         }
       }
-      writer.member("ignoredDecreaseLine", input.tally.ignoredDecreaseLine)
+      let fall = lines(report.excusedStates.commitFall.asList, in: input.file).first
+      writer.member("ignoredDecreaseLine", input.tally.ignoredDecreaseLine ?? fall)
       if let stated = input.tally.statedVerdict {
         writer.object("statedVerdict") {
           $0.member("line", stated.line)

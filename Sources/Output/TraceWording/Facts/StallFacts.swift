@@ -13,7 +13,9 @@ extension ProgressFailure {
     let stuck = "\(words.name(server)) is \(probably)stuck"
     return switch kind {
     case .noLeaderElected: isProbable ? "it ends without a leader" : "no leader is elected"
-    case .noElectionStarted: isProbable ? "it ends without a leader" : "it stalls without a leader"
+    // Without timestamps, the steps may be shorter than a correct election timeout.
+    case .noElectionStarted where isProbable: "it ends without a leader"
+    case .noElectionStarted: "it \(duration == nil ? "probably " : "")stalls without a leader"
     case .entryNotCopied where waiting.count > 1: "\(words.few(waiting)) are \(probably)stuck"
     case .entryNotCopied: shown == .zero ? "\(stuck) with an empty log" : "\(stuck) at entry \(shown)"
     case .entryNotCommitted, .commitNotLearned, .commitStalled, .commitIgnored:

@@ -72,8 +72,7 @@ extension InputAccount {
       },
       Self.shifts[notes.indexShift],
       notes.termRemark,
-      report.excusedStates.hasPreCandidates
-        ? "A candidate that has not raised its term was taken to ask for pre-votes." : nil,
+
       notes.ownSeedKey.map {
         "\(Self.quoted($0)) differs between the servers, so it was not taken for a run."
       },

@@ -20,6 +20,16 @@ package struct ReadingRemark {
   {
     ofOwners(report, sentences) + ofFiles(report, context, sentences) + ofOrder(report, sentences)
       + (report.suspicion == nil ? ofIgnoredDecrease(report, context).asList : [])
+      + ofPreCandidates(report).asList
+  }
+
+  private static func ofPreCandidates(_ report: CheckReport) -> ReadingRemark? {
+    guard report.excusedStates.hasPreCandidates else { return nil }
+    return ReadingRemark(
+      kind: "preCandidates",
+      summary: "A candidate that has not raised its term or voted for itself was taken to ask for pre-votes.",
+      advice:
+        "If the program has no pre-votes, that step is wrong. Otherwise record the role as preCandidate.")
   }
 
   private static func ofIgnoredDecrease(_ report: CheckReport, _ context: ReportContext) -> ReadingRemark? {

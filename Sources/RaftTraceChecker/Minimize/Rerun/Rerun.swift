@@ -120,7 +120,8 @@ struct Rerun {
       wanted.sentLast = result.sent
       executed.append(
         Executed(
-          wanted: wanted, step: ModelStep(before: state, action: action, after: result.after), sent: result.sent,
+          wanted: wanted, step: ModelStep(before: state, action: action, after: result.after),
+          sent: result.sent,
           deviates: result.deviates, fault: result.finding?.fault))
       if let finding = result.finding { monitor.advance(finding) }
       state = result.after

@@ -153,7 +153,8 @@ struct HistoryReader {
       return
     }
     // A candidate has voted for itself, even if the field is empty.
-    if state.isState, state.seeksOffice, vote == nil {
+    let hasShownOwnVote = state.votedFor == event.server
+    if state.isState, state.seeksOffice, vote == nil, !hasShownOwnVote {
       leftoverVote = nil
       return latestVote = nil
     }

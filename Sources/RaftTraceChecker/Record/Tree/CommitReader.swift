@@ -24,9 +24,12 @@ struct CommitReader {
   private var latestAnnounced = LogPosition.zero
 
   mutating func read(_ event: TraceEvent, _ context: EventContext, into tree: inout EntryTree) {
+    // A start need not show the term.
+    let before = context.state.before.term
+    let mayLowerTerm = before == nil || before.isKnownAbove(context.state.after.term ?? .zero)
     if event.isStart {
       restart(event)
-    } else if context.state.after.term ?? .zero < context.state.before.term ?? .zero {
+    } else if mayLowerTerm {
       noteLostTerm(event)
     }
     if case .snapshotInstalled(let snapshot) = event.kind { note(snapshot) }

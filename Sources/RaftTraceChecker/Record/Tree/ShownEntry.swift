@@ -67,7 +67,8 @@ extension EventContext {
     switch message.body {
     case .appendEntriesRequest(let request):
       let line = Cited(ShownEntry.Source.request(from: message.source, message.term), by: event)
-      forEach(of: request.entries.entries, after: dialect.showsMessages ? nil : request.predecessor, line, body)
+      forEach(
+        of: request.entries.entries, after: dialect.showsMessages ? nil : request.predecessor, line, body)
     case .appendEntriesResponse(let response) where dialect.showsMessages:
       guard let request = state.acceptedRequest(by: event), var first = request.value.entries.entries.first,
         response.matchIndex.value.mayBeAtLeast(first.index), let leader = message.destination.value

@@ -145,8 +145,8 @@ final class Candidacies: EventReader {
     guard earlier?.value.role != .candidate else { return }
     // Any other state may be that of a pre-candidate.
     let beginsCampaign = carried.after.term.isKnownBelow(term) && state.votedFor == .known(event.server)
-    recorder.credit(.candidateRaisesTerm)
     guard beginsCampaign || !isState else { return }
+    recorder.credit(.candidateRaisesTerm)
     if let earlier, earlier.value.role != .preCandidate {
       recorder.violate(
         .campaignWithoutNewTerm(event.server, term), earlier.witness(.inTerm(term)), candidacy(in: term))

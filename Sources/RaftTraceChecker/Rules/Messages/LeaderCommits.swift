@@ -112,7 +112,8 @@ final class LeaderCommits: EventReader {
     let causes = [campaign.request, configurations.line] + acknowledgementLines(k)
     // Some implementations pass on the commit index in other messages too.
     let isNew =
-      campaign.term > .zero ? PendingRefutation.Condition.neverCommitted(commit, through: campaign.term.previous) : nil
+      campaign.term > .zero
+      ? PendingRefutation.Condition.neverCommitted(commit, through: campaign.term.previous) : nil
     if var found = lackOfQuorum(backing, commit, shown(), causes, holds: backing.includes) {
       found.shortfall = configurations.shortfall(of: backing, k)
       recorder.record(found.triggered(by: uncountedReply(for: commit, k)).provided(isNew))

@@ -97,11 +97,23 @@ final class Roles: EventReader {
     if event.termAfter == nil { implied.allowForUnloggedTerm() }
   }
 
+  /// A server that wins a term in which it was taken to ask for pre-votes has campaigned without raising its term.
+  private func refuteRepeatedCampaign(in term: Term) {
+    guard implied.role == .preCandidate, let line = lastLines.role, line.statement == .becameCandidate(term)
+    else { return }
+    let miss = Candidacies.missOfCampaign(from: term, in: term)
+    let finding = Finding(group: event.group, step: line, nearMisses: [miss], causes: [])
+    recorder.record(PendingRefutation(refutation: finding, isDirect: true))
+    implied.assume(.candidate)
+    candidacies.beginElection(term)
+  }
+
   private func change(to role: Role, in term: Term?) {
     var statement = Statement.roleIs(role, Observed(term))
     if implied.isExact { recorder.tested() }
     switch role {
     case .leader:
+      if let term { refuteRepeatedCampaign(in: term) }
       let wins = event.isRoleChange || prior.role != nil
       statement = term.map { wins ? .becameLeader($0) : .leads($0) } ?? statement
       becomeLeader(statement, in: term)
@@ -114,7 +126,9 @@ final class Roles: EventReader {
       } else {
         candidacies.checkIsNoLeader(statement)
       }
-    case .preCandidate: candidacies.checkIsNoLeader(statement)
+    case .preCandidate:
+      if let term, event.shownRole == .candidate { statement = .becameCandidate(term) }
+      candidacies.checkIsNoLeader(statement)
     case .follower, .learner: break
     }
     // A missing role explains a new term too, so it is tested first.

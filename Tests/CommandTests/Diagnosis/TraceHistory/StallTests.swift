@@ -154,7 +154,8 @@ struct StallTests {
   func vacancy() throws {
     let all = Self.idle.joined()
     try expectStall(
-      Self.resigned + Self.rounds(40, all), "it stalls without a leader", "> run.log:11", "election timer")
+      Self.resigned + Self.rounds(40, all), "it probably stalls without a leader", "> run.log:11",
+      "election timer")
     try expectNoStall(Self.resigned + Self.rounds(20, all))
     try expectNoStall(Self.resigned + Self.rounds(100, Self.idle[1]))
     let campaign = Self.state("b", "candidate", term: 2, vote: "b", log: [1], commit: 1)

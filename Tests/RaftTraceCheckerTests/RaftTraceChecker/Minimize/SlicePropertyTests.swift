@@ -36,7 +36,9 @@ struct SlicePropertyTests {
     #expect(damagedCount > 0 || ModelOracleTests.known[name] == nil)
   }
 
-  private func expectSameFailure(_ original: WrittenRun, _ steps: [ModelStep], _ model: RaftModel, _ run: String)
+  private func expectSameFailure(
+    _ original: WrittenRun, _ steps: [ModelStep], _ model: RaftModel, _ run: String
+  )
     throws
   {
     let text = try original.minimized()

@@ -48,7 +48,9 @@ struct SnapshotTerms {
     guard base > .zero else { return .known(.zero) }
     if let field = Self.field(in: record) {
       guard states.numbering.snapshotIndex(of: record) == Int(base.rawValue) else { return .unknown }
-      return Observed(field.value.number.map { Term(printed: $0 + record.termShift) })
+      // A negative number stands for no term.
+      guard let number = field.value.number, number + record.termShift >= 0 else { return .unknown }
+      return .known(Term(printed: number + record.termShift))
     }
     guard otherTerm == nil, head?.index != nil else { return .unknown }
     // A placeholder may keep the term that it was created with.
