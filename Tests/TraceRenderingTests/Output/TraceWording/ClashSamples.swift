@@ -159,7 +159,8 @@ struct ClashSample: Sendable {
     Self(
       .notLinearizable(nil, operations: 3),
       "no order of 3 operations explains the results that the clients received"),
-    Self(.brokenRules([NearMiss(of: .commitDoesNotFall)]), "a server lowered its commit index"),
+    Self(
+      .brokenRules([NearMiss(of: .leaderWasCandidate)]), "a server became leader without being a candidate"),
   ]
 }
 

@@ -90,10 +90,14 @@ struct RiskyStepTests {
       done
       raft-trace check \(order)
       """)
-    #expect(outcome.status == 1 && Self.words(outcome.output).contains(Self.mixed), "\(outcome)")
+    #expect(
+      outcome.status == 1 && Self.words(outcome.output).contains(Self.mixed("LeaderCompleteness")),
+      "\(outcome)")
   }
 
-  @Test("An excerpt keeps the step", arguments: [("mixed-commit", mixed), ("second-campaign", lost)])
+  @Test(
+    "An excerpt keeps the step",
+    arguments: [("mixed-commit", mixed("LeaderCompleteness")), ("second-campaign", lost)])
   func excerpt(file: String, headline: String) throws {
     let outcome = try Self.sandbox().run(
       "raft-trace minimize -o small.ndjson \(file).ndjson > /dev/null; raft-trace check small.ndjson")
