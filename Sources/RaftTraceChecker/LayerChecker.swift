@@ -157,7 +157,9 @@ struct LayerChecker {
     if event.isState(in: dialect, symbols),
       let restart = PossibleRestart(at: event, after: readings.main.current.after)
     {
-      allow(for: restart, before: event, slot: slot, dialect)
+      // A lower commit index alone hides nothing in a trace whose lines are in time, and mark each restart.
+      let isRuledOut = restart == .notExcluded && dialect.marksRestarts
+      if !isRuledOut { allow(for: restart, before: event, slot: slot, dialect) }
     }
     let vote = voteTerms.confirmed(by: event, slot)
     if let vote { _ = judge(vote.event, slot: slot, dialect, input, isEarlierVote: true) }

@@ -23,6 +23,17 @@ extension CheckReport {
     conformance?.refutations.insert(refutations[lead], at: 0)
   }
 
+  /// Moves the falling term of a running server before the vote that it loses with that term.
+  mutating func leadWithFallingTerm() {
+    guard let first = violations.first, first.property == .voteDurable, first.firstUnexplained != nil,
+      !first.witnesses.contains(where: \.statement.isStart)
+    else { return }
+    let fall = violations.firstIndex {
+      $0.property == .termMonotonic && $0.firstUnexplained == first.firstUnexplained
+    }
+    if let fall { violations.insert(violations.remove(at: fall), at: 0) }
+  }
+
   /// Moves a loss of committed entries before its effects: a commit index that decreases or exceeds the log.
   mutating func leadWithLoss() {
     guard let first = violations.first, first.property == .commitMonotonic || first.property == .commitLeLast,

@@ -66,6 +66,7 @@ struct Ruling {
     report.violations = listed(proven)
     report.conformance = frame.conformance.map { result(of: $0, steps) }
     if !isInOrder { report.leadWithLowestTerm() }
+    report.leadWithFallingTerm()
     if steps.isEmpty { report.leadWithLoss() }
     if !report.isAboutStates { report.leadWithCause(among: steps) }
     for step in leadingSteps.compactMap(allowance.remainder) { report.conformance?.lead(with: step) }

@@ -86,7 +86,7 @@ struct CodeTests {
   @Test("The model depends only on the core types, and these on nothing")
   func model() throws {
     let model = try Self.files(in: "Sources/Model/RaftModel").flatMap { Self.imports(of: $0.text) }
-    #expect(Set(model) == ["TraceCore"])
+    #expect(Set(model) == ["TraceEvents"])
     #expect(try Self.files(in: "Sources/TraceFormat/Events").flatMap { Self.imports(of: $0.text) } == [])
   }
 

@@ -11,8 +11,8 @@ struct FaultTests {
     ("headline-accuses-innocent-leader", "LeaderCompleteness – a probably committed an entry", "run.log:13"),
     ("stale-commit-with-last-index", "LeaderCompleteness – a committed an entry", "states.jsonl:20"),
     ("follower-keeps-its-committed-entry", "LogMatching – b voted for a candidate", "states.jsonl:11"),
-    ("heartbeat-hides-a-dropped-entry", "Raft – n2 removed entries", "run.ndjson:27"),
-    ("harmless-repeat-comes-first", "Raft – elm lost an entry", "run.ndjson.gz:1367"),
+    ("heartbeat-hides-a-dropped-entry", "truncateOnlyOnConflict – n2 removed entries", "run.ndjson:27"),
+    ("harmless-repeat-comes-first", "LeaderCompleteness – elm lost an entry", "run.ndjson.gz:1367"),
   ])
   func theHeadlineIsAboutTheStepThatDidTheDamage(folder: String, headline: String, line: String) throws {
     let report = try run("check *", in: folder)

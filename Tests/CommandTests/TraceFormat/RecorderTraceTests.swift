@@ -180,10 +180,12 @@ struct RecorderTraceTests {
     #expect(report.status == 0, "\(report.text)")
   }
 
-  @Test("A candidate that keeps its term is told how to record a pre-vote")
+  @Test("A candidate that keeps its term asks for pre-votes, unless it wins that term")
   func preVote() throws {
     let campaign = Self.step("b", "timeout", #""role":"candidate""#)
-    try expect(Self.opening + [campaign], status: 1, "record its role as preCandidate")
+    try expect(Self.opening + [campaign], status: 0, "CONFORMS", "was taken to ask for pre-votes")
+    let victory = Self.step("b", "countVotes", #""role":"leader""#)
+    try expect(Self.opening + [campaign, victory], status: 1, "without raising its term")
     try expect(Self.opening + [campaign.replacing("candidate", with: "preCandidate")], status: 0, "CONFORMS")
   }
 

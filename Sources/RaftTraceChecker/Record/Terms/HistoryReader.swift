@@ -159,7 +159,9 @@ struct HistoryReader {
       return latestVote = nil
     }
     let isOwn = vote == event.server && state.seeksOffice
-    if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
+    // A vote that a restart loads binds its server in the term that is loaded with it.
+    let isOfThisTerm = vote != leftoverVote || isOwn || state.isSummary || event.isStart
+    if vote == nil || isOfThisTerm { return cast(vote, &state) }
     guard showsField else { return }
     if state.statesTerm {
       state.show(vote: .known(vote))

@@ -157,6 +157,7 @@ struct StepCheck {
       found.restsOnWriting = !step.needs.isEmpty
       found.assumesOffice = found.restsOnWriting && !record[step.place].isTermExact
       replayed.contradictions.append(found)
+      replayed.contradictions += record.voteLost(in: step).asList
     }
     replayed.add(refutations)
   }

@@ -276,8 +276,18 @@ struct UnreadValueTests {
     #expect(outcome.status == 2 && outcome.words.contains("“log” could not be read run.txt:4 "), "\(outcome)")
   }
 
+  @Test func `An entry of term 0 behind one of term 1 is a fault of the run`() throws {
+    let log = "[(1, 'x1'), (0, 'x2')]"
+    let records = Self.run(isFaulty: false).enumerated().map {
+      Self.record($1, Notation(entry: "(<term>, 'x<index>')"), replacing: $0 == 9 ? [.log: log] : [:])
+    }
+    let outcome = try check(records)
+    #expect(outcome.status == 1 && outcome.words.contains("> run.txt:10 "), "\(outcome)")
+    #expect(outcome.words.contains("the terms in server 1's log decrease"), "\(outcome)")
+  }
+
   @Test(arguments: [
-    (Field.log, "[(1, 'x1'), (-3, 'x2')]"), (.log, "[(1, 'x1'), (0, 'x2')]"),
+    (Field.log, "[(1, 'x1'), (-3, 'x2')]"),
     (.log, "[(-3, 'x1'), (1, 'x2')]"),
     (.commit, "-7"), (.vote, "-5"), (.term, "-1"), (.term, "-4"),
   ])

@@ -123,7 +123,7 @@ struct ImplementationTraceTests {
     let outcome = try Self.sandbox().run(
       "raft-trace minimize acknowledged-entry-lost.ndjson -o small.ndjson; raft-trace check small.ndjson")
     #expect(
-      outcome.status == 1 && outcome.output.contains("denied having an entry that it had acknowledged"),
+      outcome.status == 1 && outcome.words.contains("denied having an entry that it had acknowledged"),
       "\(outcome)")
   }
 

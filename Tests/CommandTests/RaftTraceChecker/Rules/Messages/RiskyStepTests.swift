@@ -23,12 +23,12 @@ struct RiskyStepTests {
 
   private static let violations = [
     Case(file: "mixed-commit", says: mixed("LeaderCompleteness"), line: 46),
-    Case(file: "mixed-commit", edit: withoutStates, says: mixed("LeaderCompleteness"), line: 46),
+    Case(file: "mixed-commit", edit: withoutStates, says: mixed("requestOfOneTerm"), line: 46),
     Case(file: "mixed-commit", edit: #"s/,"rpc":[0-9]*//"#, says: mixed("LeaderCompleteness"), line: 46),
     Case(
       file: "mixed-commit", edit: #"1s/"coverage":"whole",//"#, says: mixed("LeaderCompleteness"), line: 46),
     Case(file: "mixed-stale-entry", says: mixed("StateMachineSafety"), line: 37),
-    Case(file: "mixed-stale-entry", edit: withoutStates, says: mixed("StateMachineSafety"), line: 37),
+    Case(file: "mixed-stale-entry", edit: withoutStates, says: mixed("requestOfOneTerm"), line: 37),
     Case(file: "mixed-later-entries", says: mixed("requestOfOneTerm"), line: 57),
     Case(file: "mixed-snapshot", says: mixed("StateMachineSafety"), line: 57),
     Case(file: "mixed-entry", says: "VIOLATES LogMatching"),
@@ -91,7 +91,7 @@ struct RiskyStepTests {
       raft-trace check \(order)
       """)
     #expect(
-      outcome.status == 1 && Self.words(outcome.output).contains(Self.mixed("LeaderCompleteness")),
+      outcome.status == 1 && Self.words(outcome.output).contains(Self.mixed("requestOfOneTerm")),
       "\(outcome)")
   }
 
