@@ -130,7 +130,12 @@ struct LogPlacement {
       return Self.firstIndex(.first, record, log, numbering)
     }
     let stated = readings.filter { $0.start == .countedFromLastIndex && record[.lastIndex] != nil }
-    let starts = (stated.isEmpty ? readings : stated).map(\.start)
+    var starts = (stated.isEmpty ? readings : stated).map(\.start)
+    // A log that is shorter than its snapshot has not kept the entries of that snapshot, whatever other logs do.
+    if let snapshotIndex = numbering.snapshotIndex(of: record), snapshotIndex > log.count {
+      starts.removeAll { $0 == .first }
+      if starts.isEmpty, log.isEmpty { return snapshotIndex + 1 }
+    }
     let firsts = Set(starts.compactMap { Self.firstIndex($0, record, log, numbering) })
     guard firsts.count > 1 else { return firsts.first }
     // A program with a sentinel has a reason to keep an element for its snapshot.
