@@ -270,15 +270,22 @@ def test_a_lock_that_a_finished_test_has_leaked_is_not_reported(record):
     assert [line["event"] for line in run.lines("TestLeaksLock")] == ["start"]
 
 
+# What the checker says of a step in which a server becomes candidate and keeps its term.
+PRE_VOTE = "was taken to ask for pre-votes"
+
+
 @pytest.mark.parametrize("test", ["TestSetsUnderTheLock", "TestSetsWithoutTheLock"])
 def test_state_that_a_test_sets_is_no_step_of_the_server(record, test):
     run = record(test)
     assert [line["changed"] for line in run.changes(test) if line.get("summarizes") == "steps"] == [{"role": "candidate"}]
     assert run.check(test).startswith(("CONFORMS", "INCONCLUSIVE"))
+    assert PRE_VOTE not in run.check(test)
 
 
 def test_the_same_change_by_the_server_is_judged(record):
-    assert record("TestServerSets").check("TestServerSets").startswith("VIOLATES")
+    run = record("TestServerSets")
+    assert [line for line in run.changes("TestServerSets") if "summarizes" in line] == []
+    assert PRE_VOTE in run.check("TestServerSets")
 
 
 def test_a_place_outside_the_working_directory_is_relative_to_the_module(record, tmp_path):
