@@ -14,6 +14,8 @@ public struct CheckOptions: Sendable {
   package var catalogue = PropertyKind.all
   /// How to analyze leaders, elections and progress in the same pass; nil checks only safety, which is faster.
   package var statistics: StatisticsOptions? = StatisticsOptions()
+  /// Whether the trace of a test or a model gets statistics too; its stalls need none.
+  package var describesOwnRuns = true
   /// Whether an input with too many groups or terms still gets statistics, of the part that was read.
   package var keepsStatisticsAtLimit = false
   /// Whether a long input is checked on other threads while it is read; the result is the same.

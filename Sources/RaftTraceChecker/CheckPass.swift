@@ -2,26 +2,29 @@ import TraceFormat
 
 /// The checker and the statistics, which take in the same events in one pass.
 struct CheckPass {
-  var checker: EventChecker
-  var collector: StatisticsCollector?
-  /// After `finish`, the violations that further lines could explain.
-  var excuses: [Finding: PossibleExcuse] = [:]
-  private var halfSteps: HalfStepFilter
+  var checker: TraceChecker
+  /// Nil if only safety is checked.
+  var progress: ProgressPass?
+
   let options: CheckOptions
   let symbols: TraceSymbols
 
   init(_ options: CheckOptions, symbols: TraceSymbols) {
     self.options = options
     self.symbols = symbols
-    symbols.run.allowedNames = options.allowed
-    checker = EventChecker(symbols: symbols, layers: options.layers, catalogue: options.catalogue)
-    halfSteps = HalfStepFilter(symbols: symbols)
-    collector = options.statistics.map { StatisticsCollector(symbols: symbols, options: $0) }
+
+    checker = TraceChecker(
+      symbols: symbols, layers: options.layers, catalogue: options.catalogue, accepting: Acceptance(options))
+    progress = options.statistics.map {
+      ProgressPass($0, describesOwnRuns: options.describesOwnRuns, symbols: symbols)
+    }
+    if progress != nil { checker.keepSteps() }
   }
 
   mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
     checker.consider(events, in: batch)
-    collector?.consider(halfSteps.filter(events, in: batch), dialect: batch.dialect)
+    progress?.consider(items: batch.items)
+    progress?.consider(checker.takeSteps())
   }
 
   /// Takes in the batches that have their lifetimes by now.
@@ -37,26 +40,30 @@ struct CheckPass {
   mutating func consider(restOf stage: LifetimeStage<TraceInput.Batch>) {
     var stage = stage
     stage.finish()
-    symbols.run.lifetimes = stage.lifetimes
+    symbols.lifetimeNames = LifetimeNames(stage.lifetimes)
     consider(releasedBy: &stage)
+    let decision = [TraceItem.note(.lifetimes(stage.lifetimes))]
+    checker.consider(items: decision)
+    progress?.consider(items: decision)
   }
 
   /// Takes in a whole input; the checker and the statistics each get a thread if the options allow it.
   mutating func consider(_ input: inout TraceInput, beside others: [TraceInput.Analysis] = []) {
     let checker = Separate(checker)
-    let collector = Separate(collector)
-    let halfSteps = Separate(halfSteps)
-    input.forEachBatch(
-      passTo: [
-        { checker.value.consider($0, in: $1) },
-        { collector.value?.consider(halfSteps.value.filter($0, in: $1), dialect: $1.dialect) },
-      ] + others,
-      usesThreads: options.usesThreads)
+    let progress = Separate(progress)
+    func judge(_ events: [TraceEvent], in batch: TraceInput.Batch) -> TraceInput.Sequel {
+      checker.value.consider(events, in: batch)
+      let steps = checker.value.takeSteps()
+      return {
+        progress.value?.consider(items: batch.items)
+        progress.value?.consider(steps)
+      }
+    }
+    input.forEachBatch(passTo: others, and: judge, usesThreads: options.usesThreads)
     self.checker = checker.value
-    self.collector = collector.value
-    self.halfSteps = halfSteps.value
+    self.progress = progress.value
     // The diagnosis of that many groups takes most of the time, and the end of a part of the logs is no state.
-    if input.exceedsSizeLimit, !options.keepsStatisticsAtLimit { self.collector = nil }
+    if input.exceedsSizeLimit, !options.keepsStatisticsAtLimit { self.progress = nil }
   }
 
   /// A box for one value, so that threads which change different values need no exclusive access to `self`.

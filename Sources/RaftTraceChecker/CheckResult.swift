@@ -16,7 +16,7 @@ public struct CheckResult {
     public let locations: [String]
   }
 
-  public let report: CheckReport
+  public package(set) var report: CheckReport
   /// The leaders, the warnings and the story of the first violation.
   public let diagnosis: Diagnosis
   /// Resolves the numbers of servers, groups and files in the report.
@@ -27,6 +27,8 @@ public struct CheckResult {
   public let refusals: [ReadingError]
   /// The files that were skipped on purpose, such as duplicates.
   package internal(set) var omissions: [InputFiles.Omission] = []
+  /// The text of the guessed lines that findings cite, by `file:line`; `quoteGuessedLines` reads them.
+  package internal(set) var quotations: [String: String] = [:]
   /// Whether every file was read to its end.
   ///
   /// If not, `conforms` holds only for the part that was read.
@@ -64,7 +66,7 @@ extension CheckResult {
   /// The result of checking events that were never in a file.
   package init(_ report: CheckReport, symbols: TraceSymbols) {
     self.init(
-      report: report, diagnosis: Diagnosis(report).explaining(report, ofBehaviorsIn: symbols),
+      report: report, diagnosis: Diagnosis(report).limited(toKindOf: report),
       symbols: symbols, files: [], refusals: [],
       wasReadToEnd: true)
   }
@@ -76,28 +78,27 @@ extension CheckPass {
     // Releasing affects the whole process, so the many small checks of a test suite or a fleet leave it out.
     let isLarge = input.files.reduce(0) { $0 + $1.tally.events } > 10_000
     if isLarge { Allocator.releaseFreeMemory() }
-    let whole = checker.finishInput(isStrict: options.properties != nil, tellsChapters: true)
+    let whole = checker.finishInput(only: options.properties, tellsChapters: true)
+    progress?.consider(checker.takeSteps())
     // Replacing the checker frees its memory, just before the statistics need the most.
-    excuses = checker.excuses
-    checker = EventChecker(symbols: symbols, layers: [])
+    checker = TraceChecker(symbols: symbols, layers: [])
     if isLarge { Allocator.releaseFreeMemory() }
-    let report = options.properties.map { whole.restricted(to: $0) } ?? whole
+    var report = options.properties.map { whole.restricted(to: $0) } ?? whole
     let assumedStarts = input.files.flatMap { file in
       file.tally.assumedStarts.map {
         SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0))
       }
     }
-    collector?.failedTests = ClusterWarning.failedTests(in: input.files, symbols).flatMap { warning in
-      warning.facts.all(TestFailure.self).map { (group: warning.group, test: $0.test) }
-    }
-    let statistics = collector?.finish(input.files, symbols)
+    let found = progress?.finish(input.files)
+    report.progress = found?.progress ?? []
+    report.isWithoutHistory = found != nil && found?.statistics == nil
     return CheckResult(
       report: report,
       diagnosis: Diagnosis(
-        report, statistics: statistics, assumedStarts: assumedStarts + report.excusedStates.losses
+        report, statistics: found?.statistics, assumedStarts: assumedStarts + report.excusedStates.losses
       ).adding(
-        testsOf: input.files, symbols
-      ).limited(toWhatShows: input.files).explaining(report, ofBehaviorsIn: symbols)
+        testsOf: input.files, report.recording, symbols
+      ).limited(toWhatShows: input.files).limited(toKindOf: report)
         .addingCourse(report, symbols),
       symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
@@ -111,7 +112,6 @@ extension StatisticsCollector {
     let originals = read.filter { $0.tally.events == 0 && $0.logs.isEmpty || !$0.format.keepsOrigins }
     let files = originals.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
     let errors = read.flatMap(\.logs).map { ($0.file, $0.errors) }
-    passedTestCount = read.reduce(0) { $0 + $1.tally.tests.passedCount }
     var report = finish(
       files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +),
       errors: Dictionary(errors) { first, _ in first })
@@ -119,7 +119,8 @@ extension StatisticsCollector {
     report.mayShowLostPeer = read.isEmpty || read.contains(where: \.mayShowLostPeer)
     if read.flatMap(\.logs).contains(where: \.errors.isWrapped) { report.withdrawDiagnosis() }
     report.lacksErrorLines =
-      read.flatMap(\.logs).contains(where: \.lacksCauses) || report.citesAbsentLog(besides: read, symbols)
+      read.flatMap(\.logs).contains(where: \.lacksCauses)
+      || kind == .cluster && report.citesAbsentLog(besides: read, symbols)
     return report
   }
 }
@@ -138,7 +139,7 @@ extension StatisticsReport {
 
   /// Whether the events of a cluster come from a log whose errors the input does not have.
   fileprivate func citesAbsentLog(besides files: [TraceInput.File], _ symbols: TraceSymbols) -> Bool {
-    guard symbols.run.kind == .cluster, files.contains(where: { $0.format.keepsOrigins && $0.logs.isEmpty })
+    guard files.contains(where: { $0.format.keepsOrigins && $0.logs.isEmpty })
     else { return false }
     let present = Set(files.map(\.name) + files.flatMap(\.logs).map { symbols.path(of: $0.file) })
     let cited = clusters.flatMap(\.history.servers).flatMap(\.files).map(symbols.path(of:))

@@ -25,9 +25,9 @@ package struct CounterexampleTrace {
     self.symbols = symbols
     self.dialect = dialect
     self.events = events
-    var checker = EventChecker(symbols: symbols)
+    var checker = TraceChecker(symbols: symbols)
     for event in events { checker.consider(event, dialect: dialect) }
-    let report = checker.finish()
+    let report = checker.finishEvents()
     isRejected = report.verdict == .violates
     hasDeviation = !report.deviations.isEmpty
   }
@@ -59,7 +59,7 @@ package struct CounterexampleTrace {
     model.bounds.logLengthMaximum = ServerLog.capacity
     model.bounds.messageMaximum = Network.capacity
     var start = ReplayedPrefix(
-      trace: trace, checker: EventChecker(symbols: symbols, layers: [.conformance]), state: state)
+      trace: trace, checker: TraceChecker(symbols: symbols, layers: [.conformance]), state: state)
     start.replayNewEvents()
     for length in 1...addedStepMaximum {
       var budget = continuationMaximum
@@ -72,7 +72,7 @@ package struct CounterexampleTrace {
 /// A run of a model whose events have been replayed, so that each continuation costs only its own events.
 private struct ReplayedPrefix {
   var trace: BehaviorTrace
-  var checker: EventChecker
+  var checker: TraceChecker
   var state: ClusterState
 
   mutating func replayNewEvents() {
@@ -85,7 +85,7 @@ private struct ReplayedPrefix {
     guard length > 0 else {
       budget -= 1
       var checker = checker
-      return checker.finish().verdict == .violates ? [] : nil
+      return checker.finishEvents().verdict == .violates ? [] : nil
     }
     var steps: [ModelStep] = []
     model.forEachSuccessor(of: state) { steps.append(ModelStep(before: state, action: $0, after: $1)) }

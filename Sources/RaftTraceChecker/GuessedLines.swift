@@ -18,18 +18,21 @@ package struct GuessedLines {
     files.filter { $0.format.name == LogGuess.format.name }.map(\.name)
   }
 
-  /// Adds lines to the run's quotations; a file that cannot be read again gives none.
-  package func quote(_ positions: [SourcePosition]) {
+  /// The text of these lines without secrets, by `file:line` as a report shows it; a file that cannot be read again gives none.
+  package func quotations(of positions: [SourcePosition]) -> [String: String] {
+    var quotations: [String: String] = [:]
     for path in paths where !InputPath.isPipe(path) {
       let own = positions.map(symbols.located).filter { symbols.path(of: $0.file) == path }
       guard !own.isEmpty, let source = try? ByteSource(path: path) else { continue }
-      quote(own, from: LineReader(source))
+      quote(own, from: LineReader(source), into: &quotations)
     }
     // A later line may have revealed a name.
-    symbols.run.quotations = symbols.run.quotations.mapValues(Redaction.renewed)
+    return quotations.mapValues(Redaction.renewed)
   }
 
-  private func quote(_ places: [SourcePosition], from reader: LineReader) {
+  private func quote(
+    _ places: [SourcePosition], from reader: LineReader, into quotations: inout [String: String]
+  ) {
     reader.skipHole()
     if let unwrapping = symbols.entryLocator(ofFile: reader.name) as? Unwrapping, !unwrapping.isTable {
       reader.unwrap(like: unwrapping)
@@ -51,7 +54,7 @@ package struct GuessedLines {
         guard numbers.contains(number), let place = wanted.removeValue(forKey: [number, entry])?.first else {
           return lines.skip(bytes)
         }
-        symbols.run.quotations[symbols.describe(place)] = String(
+        quotations[symbols.describe(place)] = String(
           decoding: lines.quotation(of: bytes), as: UTF8.self)
       }
     }
@@ -60,13 +63,13 @@ package struct GuessedLines {
 
 extension CheckResult {
   /// Reads the guessed lines that the findings cite; call it once the symbols show the names to be printed.
-  package func quoteGuessedLines() {
+  package mutating func quoteGuessedLines() {
     guard report.guess != nil else { return }
     let refutations = report.conformance?.refutations ?? []
     let witnesses = report.violations.flatMap(\.witnesses) + refutations.flatMap { $0.witnesses }
     let leaders = diagnosis.statistics?.groups.flatMap(\.history.leaderships) ?? []
     let story =
       diagnosis.story?.told.steps.map(\.position) ?? leaders.suffix(GuessedLines.leaderMaximum).map(\.start)
-    GuessedLines(of: files, symbols).quote(witnesses.map(\.position) + story)
+    quotations = GuessedLines(of: files, symbols).quotations(of: witnesses.map(\.position) + story)
   }
 }

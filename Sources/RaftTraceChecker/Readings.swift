@@ -7,12 +7,13 @@ struct Readings {
   init(_ catalogue: [PropertyKind]?) { main = StateCheck(catalogue) }
 
   mutating func consider(
-    _ event: TraceEvent, vote: VoteTerms.Vote?, slot: Int, dialect: SourceDialect, symbols: TraceSymbols,
-    observe: (EventContext) -> Void
+    _ event: TraceEvent, in step: Step, _ symbols: TraceSymbols, observe: (EventContext) -> Void
   ) {
-    if dialect.isReadAsWritten, cautious == nil, event.mayRestOnEarlierLines { cautious = main.cautious }
-    main.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols, observe: observe)
-    cautious?.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols)
+    if cautious == nil, event.mayRestOnEarlierLines, step.line.dialect.needs[.everyChange] == .suggested {
+      cautious = main.cautious
+    }
+    main.consider(event, in: step, symbols, observe: observe)
+    cautious?.consider(event, in: step, symbols)
   }
 
   mutating func considerEntries(
@@ -57,13 +58,12 @@ extension WrittenReading {
     let clashes = Set(proven.violations.map(\.clash))
     let dependent = written.violations.filter { !clashes.contains($0.clash) }
     let standing = dependent.filter { !putsInDoubt($0) }
-    dependentViolations.formUnion(standing.map(\.alone))
-    guard omission != nil else { return written }
+    guard omission != nil else { return written.assuming(.everyChange, where: Set(standing).contains) }
 
     var findings = proven
-    for violation in standing { findings.violate(violation.alone, unless: written.excuses[violation.alone]) }
-    if let doubt = written.doubt, !putsInDoubt(doubt.finding) {
-      findings.doubt(doubt.finding, need: doubt.need)
+    for violation in standing { findings.violate(violation.alone.assuming(.everyChange)) }
+    if let doubt = written.doubt, !putsInDoubt(doubt) {
+      findings.doubt(doubt, needing: doubt.needs)
     }
     if findings.violationCount == 0, !dependent.isEmpty {
       dependentProperties.insert(proven.property)

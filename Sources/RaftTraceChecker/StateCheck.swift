@@ -37,23 +37,24 @@ struct StateCheck {
   mutating func prepare(for event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
     current.select(slot)
     let group = Int(event.group.rawValue)
-    let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
+    let isWhole = dialect.isComplete || trustsWriting && dialect.needs.suggests(.everyChange)
     current.assume(
       isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends,
       followersAppend: trees[group].habits.followersAppend)
   }
 
   /// - Parameters:
-  ///   - vote: an earlier line's vote whose term this event confirms.
+  ///   - event: that of the step, without misleading fields.
   ///   - observe: gets the context that the properties get.
   mutating func consider(
-    _ event: TraceEvent, vote: VoteTerms.Vote?, slot: Int, dialect: SourceDialect, symbols: TraceSymbols,
-    observe: (EventContext) -> Void = { _ in }
+    _ event: TraceEvent, in step: Step, _ symbols: TraceSymbols, observe: (EventContext) -> Void = { _ in }
   ) {
+    let slot = step.slot
+    let dialect = step.line.dialect
     let group = Int(event.group.rawValue)
     prepare(for: event, slot: slot, dialect)
     groupCount = max(groupCount, group + 1)
-    if let vote { judge(vote.event, isNew: false, slot: slot, dialect, symbols) { _ in } }
+    if let vote = step.earlierVote { judge(vote.event, isNew: false, slot: slot, dialect, symbols) { _ in } }
     if current.isWhole, !followsGap, trees[group].habits.followsFirstEntry(event) {
       current.log.beginEmpty()
     }
@@ -98,7 +99,7 @@ struct StateCheck {
     for i in findings.indices {
       findings[i].add(proven, names)
       guard hasUnknownOffice, findings[i].property == .commitCurrentTerm else { continue }
-      findings[i].retract(findings[i].facts, forWantOf: "when each leader steps down")
+      findings[i].retract(findings[i].facts, forWantOf: Needs.everyStepDown.evidence)
     }
     return findings
   }
@@ -106,10 +107,10 @@ struct StateCheck {
 
 extension TreePaths {
   /// Whether a leader may have stepped down without a line, and learned of its commit from a later leader.
-  fileprivate func explains(_ found: PropertyFinding) -> Bool {
-    guard found.assumesOffice, found.group == group,
-      case .commitsOldTerm(_, let term, let index, let entryTerm) = found.clash
+  fileprivate func explains(_ found: Finding) -> Bool {
+    guard found.premises.contains(.everyStepDown), found.group == group,
+      case .step(.commitsOldTerm(let entry, _), _, let term) = found.clash
     else { return false }
-    return mayBeLearned(LogEntry(index: index, term: entryTerm), since: term.next, basis: .office)
+    return mayBeLearned(entry, since: term.next, basis: .office)
   }
 }

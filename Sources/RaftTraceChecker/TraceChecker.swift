@@ -1,7 +1,9 @@
 // RaftTraceChecker takes files or events, and hands on a `CheckResult`: the `CheckReport`, which holds what
 // is proven, and the `Diagnosis`, which explains it. Start with `TraceChecker.check(paths:options:)`. Its
-// `CheckPass` gives the same events to the checker and the statistics, and `LiveCheck` serves
-// `check --follow`. The target re-exports the diagnosis.
+// `CheckPass` gives the same steps to all rules and to the statistics, and `LiveCheck` serves
+// `check --follow`. `Stepper` turns lines into steps, and `StepRules` passes each to the replay and to every
+// `FactProperty` listed in PropertyCatalogue.swift; `StateHashAgreesProperty` is a short example. The target
+// re-exports the diagnosis.
 
 public import TraceFormat
 
@@ -18,19 +20,64 @@ public import TraceFormat
 /// ``finish()``. The events of one server must come in the order of its lines; those of different servers may come in any
 /// order. Memory grows with servers, groups and terms, not with the length of the trace.
 public struct TraceChecker {
-  private var checker: EventChecker
-
-  /// Begins a check with the given layers, for events whose numbers `symbols` resolves.
-  public init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
-    checker = EventChecker(symbols: symbols, layers: layers)
-  }
+  // Only events of one scope prove a violation together. If a lifetime has several scopes, a second check treats them as one, to
+  // find out whether the doubt matters.
+  private let symbols: TraceSymbols
+  /// Compares all events of a lifetime.
+  @Indirect private var joined: LayerChecker
+  /// Compares only the events of one scope; nil as long as that is the same.
+  @Indirect private var proven: LayerChecker?
+  /// For the events that do not come from a `TraceInput`, which has a stage of its own.
+  private var stage: LifetimeStage<DirectSource>
+  private var usesStage = false
+  private var buffer: [TraceEvent] = []
+  package var doubts = InputDoubts()
 
   /// The descriptions of all properties, in the order of `PropertyKind.all`.
   package static var descriptions: [PropertyDescription] { PropertyKind.all.map { PropertyDescription($0) } }
 
-  /// Takes in the events of a batch, with its gaps and assumed restarts.
-  package mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {
-    checker.consider(events, in: batch)
+  /// Begins a check with the given layers, for events whose numbers `symbols` resolves.
+  public init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
+    self.init(symbols: symbols, layers: layers, catalogue: PropertyKind.all)
+  }
+
+  package init(
+    symbols: TraceSymbols, layers: Set<CheckLayer>, catalogue: [PropertyKind],
+    accepting acceptance: Acceptance = Acceptance(),
+    knowing recording: Recording = Recording()
+  ) {
+    self.symbols = symbols
+    joined = LayerChecker(symbols: symbols, layers: layers, catalogue: catalogue, accepting: acceptance)
+    stage = LifetimeStage(symbols: symbols)
+    joined.recording = recording
+  }
+
+  /// Takes in declarations and notes that come with no batch.
+  package mutating func consider(items: [TraceItem]) {
+    joined.consider(items: items)
+    proven?.consider(items: items)
+  }
+
+  /// Takes in the events of a batch, which have their lifetimes, with its items.
+  package mutating func consider(_ events: [TraceEvent], in batch: some EventSource) {
+    doubts.add(batch.doubts)
+    // Going by the indices avoids a copy of each event.
+    if proven == nil, events.indices.contains(where: { events[$0].scope != nil }) {
+      proven = joined
+      proven?.untakenSteps = nil
+    }
+    joined.consider(events, in: batch)
+    proven?.consider(events.compactMap(\.inOwnScope), in: batch)
+  }
+
+  /// Makes the checker keep its steps for `takeSteps()`.
+  mutating func keepSteps() { joined.untakenSteps = StepRuns() }
+
+  /// Removes and returns the steps that it has judged since the last call.
+  mutating func takeSteps() -> StepRuns {
+    guard let steps = joined.untakenSteps else { return StepRuns() }
+    keepSteps()
+    return steps
   }
 
   /// Takes in the next event of a source.
@@ -40,48 +87,96 @@ public struct TraceChecker {
   ///   - dialect: what the checker may assume about the source.
   ///   - input: distinguishes the sources of one trace, as `TraceInput.Batch.source` does.
   public mutating func consider(_ event: TraceEvent, dialect: SourceDialect, input: Int = 0) {
-    checker.consider(event, dialect: dialect, input: input)
+    guard usesStage || stage.surveys(dialect) else {
+      return joined.consider(event, dialect: dialect, input: input)
+    }
+    buffer.append(event)
+    pass(DirectSource(source: input, dialect: dialect))
   }
 
   /// Records that a line of an input could not be read, so that any of its servers may have restarted there.
   ///
   /// What was proven before stays proven; facts that hold only within one incarnation are no longer compared.
   public mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
-    checker.noteGap(dialect: dialect, input: input)
+    guard usesStage else { return joined.noteGap(dialect: dialect, input: input) }
+    pass(DirectSource(source: input, dialect: dialect, items: [.gap(source: input, location: nil)]))
+  }
+
+  /// Passes the buffered events through the stage, and checks those that leave it.
+  private mutating func pass(_ batch: DirectSource) {
+    usesStage = true
+    if stage.add(&buffer, from: 0, in: batch) { consider(buffer, in: batch) }
+    checkReleased()
+  }
+
+  private mutating func checkReleased() {
+    buffer.removeAll(keepingCapacity: true)
+    while let batch = stage.next(into: &buffer) {
+      consider(buffer, in: batch)
+      buffer.removeAll(keepingCapacity: true)
+    }
+  }
+
+  /// Ends the check of all events of an input, and also draws the conclusions from a model's states.
+  ///
+  /// - Parameter tellsChapters: whether the report is for a reader.
+  package mutating func finishInput(only: [PropertyKind]? = nil, tellsChapters: Bool = false) -> CheckReport {
+    var ruling = conclude()
+    ruling.considerBehaviors(only: only)
+    var report = ruling.report
+    guard tellsChapters, !report.findsViolation, !symbols.hasServerLogs || report.isGuess else {
+      return report
+    }
+    // Guessed prose shows too little; a guess that shows every server's log is of printed states.
+    report.chapters = joined.chapters().filter { !symbols.hasServerLogs || $0.value.showsEveryLog }
+    return report
   }
 
   /// Ends the check and draws the conclusions.
-  public mutating func finish() -> CheckReport { checker.finishInput(tellsChapters: true) }
+  public mutating func finish() -> CheckReport { finishInput(tellsChapters: true) }
 
-  /// Checks files, or folders of files, as one trace, exactly as `raft-trace check` does; `-` is standard input.
+  /// Ends the check of events that may be a part of an input, so that a model's states do not decide it.
+  package mutating func finishEvents() -> CheckReport { conclude().report }
+
+  /// The supports of a group's steps; unlike a check, this needs memory for every step.
   ///
-  /// - Throws: why a file cannot be opened, or why none was recognized. Errors within a file are in `readErrors`.
-  public static func check(paths: [String], options: CheckOptions = CheckOptions()) throws(ReadingError)
-    -> CheckResult
-  {
-    let files = try InputFiles(paths, options: options.reading)
-    var result = try check(sources: try files.open(), options: options)
-    result.omissions = files.omissions
-    return result
+  /// - Parameter feed: passes all events to the checker.
+  mutating func supports(in group: GroupID, feed: (inout TraceChecker) -> Void) -> StepSupports {
+    joined.keepEveryState()
+    feed(&self)
+    finishStage()
+    return joined.supports(in: group)
   }
 
-  /// Checks streams or bytes in memory as one trace.
-  ///
-  /// - Throws: why no source was recognized. Errors within a source are in `readErrors`.
-  public static func check(
-    sources: [ByteSource], options: CheckOptions = CheckOptions(), symbols: TraceSymbols = TraceSymbols()
-  ) throws(ReadingError) -> CheckResult {
-    var input = try TraceInput(sources: sources, options: options.reading, symbols: symbols)
-    return check(&input, options: options, symbols: symbols, beside: [])
+  private mutating func finishStage() {
+    guard usesStage else { return }
+    stage.finish()
+    checkReleased()
   }
 
-  /// Checks an input, and passes its batches to other analyses too.
-  package static func check(
-    _ input: inout TraceInput, options: CheckOptions, symbols: TraceSymbols,
-    beside others: [TraceInput.Analysis]
-  ) -> CheckResult {
-    var pass = CheckPass(options, symbols: symbols)
-    pass.consider(&input, beside: others)
-    return pass.finish(input)
+  private mutating func conclude() -> Ruling {
+    finishStage()
+    let lifetimes = usesStage ? stage.lifetimes : joined.recording.lifetimes
+    var ruling = joined.findings()
+
+    ruling.object(across: lifetimes.periods)
+    if ruling.hasProof, proven != nil || !lifetimes.groupsDecidedLate.isEmpty {
+      var narrower = proven?.findings() ?? ruling
+      narrower.object(across: lifetimes.periods)
+      ruling.prefer(narrower, lifetimes)
+    }
+    ruling.assume(.survivor) { lifetimes.groupsWithAssumedSurvivor.contains($0.group) }
+    joined.complete(&ruling, lifetimes, doubts)
+    return ruling
+  }
+}
+
+extension TraceEvent {
+  /// The event with its scope as its group; nil if it can be compared with no other.
+  fileprivate var inOwnScope: TraceEvent? {
+    guard let scope else { return self }
+    var event = self
+    event.group = scope
+    return scope == Self.noScope ? nil : event
   }
 }

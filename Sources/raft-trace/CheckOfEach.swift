@@ -91,7 +91,7 @@ struct CheckOfEach {
       if let refusal = run.refusal { throw refusal }
       var options = job.options
       options.reading = run.reading(options.reading)
-      let result = try TraceChecker.check(paths: run.paths, options: options)
+      var result = try TraceChecker.check(paths: run.paths, options: options)
       Redaction.apply(to: result.symbols)
       result.quoteGuessedLines()
       let status = Int(job.policy.status(of: result).rawValue)

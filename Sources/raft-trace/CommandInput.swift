@@ -95,15 +95,16 @@ struct CommandInput {
   func check(
     _ rereadable: RereadableFiles? = nil, layers: Set<CheckLayer> = Set(CheckLayer.allCases),
     properties: [PropertyKind]? = nil, statistics: StatisticsOptions? = nil, allowed: Set<String> = [],
-    keepsStatisticsAtLimit: Bool = false
+    keepsStatisticsAtLimit: Bool = false, describesOwnRuns: Bool = true
   ) throws -> CheckResult {
     var checking = CheckOptions(reading: options, layers: layers)
     checking.properties = properties
     checking.statistics = statistics
     checking.keepsStatisticsAtLimit = keepsStatisticsAtLimit
+    checking.describesOwnRuns = describesOwnRuns
     checking.allowed = allowed
     var pipes: HeldPipes?
-    let result = try ProgressMeter.reading(files.paths) {
+    var result = try ProgressMeter.reading(files.paths) {
       let symbols = TraceSymbols()
       var trace = try open(rereadable, symbols: symbols)
       pipes = trace.holdGuessedPipes()

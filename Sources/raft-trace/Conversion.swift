@@ -84,14 +84,14 @@ struct Conversion {
 
   /// Reads the trace once to see what it shows, and again for each part of the document.
   func writeStates(as format: OutputFormat) throws -> TraceInput {
-    let survey = try survey()
-    guard !symbols.hasGuesses else {
+    let (survey, hasGuesses) = try survey()
+    guard !hasGuesses else {
       throw Console.fail(
         "\(format.rawValue) cannot record that the events are a guess; 'raft-trace explain guess' says how to state their meaning",
         .undecided)
     }
     try survey.requireStates(symbols)
-    if survey.dialect.isReadAsWritten { try warnIfVerdictIsLost(in: format) }
+    if survey.dialect.needs[.everyChange] == .suggested { try warnIfVerdictIsLost(in: format) }
     if format == .itf {
       return try pass(joinsSources: true) { ITFTraceWriter(symbols: $0, survey: survey, dialect: $1) }
     }
@@ -104,17 +104,17 @@ struct Conversion {
   }
 
   /// Surveys the trace in the dialect that all its sources share, which takes a second pass if the first source differs from it.
-  private func survey(in given: SourceDialect? = nil) throws -> StateSurvey {
+  private func survey(in given: SourceDialect? = nil) throws -> (states: StateSurvey, hasGuesses: Bool) {
     var result = given.map { StateSurvey(symbols: symbols, dialect: $0) }
     var dialects: [SourceDialect] = []
-    _ = try input.read(files, symbols: symbols, reportsErrors: false) { events, batch in
+    let trace = try input.read(files, symbols: symbols, reportsErrors: false) { events, batch in
       guard !events.isEmpty else { return }
       if !dialects.contains(batch.dialect) { dialects.append(batch.dialect) }
       if result == nil { result = StateSurvey(symbols: symbols, dialect: batch.dialect) }
       for event in events { result?.consider(event) }
     }
     if given == nil, dialects.count > 1 { return try survey(in: SourceDialect(common: dialects)) }
-    return result ?? StateSurvey(symbols: symbols)
+    return (result ?? StateSurvey(symbols: symbols), trace.hasGuesses)
   }
 
   private func warnIfVerdictIsLost(in format: OutputFormat) throws {

@@ -62,7 +62,7 @@ struct FollowingCheck {
   private mutating func finish() throws {
     live.scanFolders()
     _ = catchUp(for: .seconds(2))
-    let (news, result) = live.finish()
+    var (news, result) = live.finish()
     try writeNotices()
     for name in live.input.skippedFiles {
       Console.say(

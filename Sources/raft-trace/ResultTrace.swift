@@ -46,9 +46,9 @@ struct ResultTrace {
       sources: [ByteSource(bytes: Array(shortening.text.utf8), name: Self.nameWithoutFile)], options: options,
       symbols: symbols)
     trace = RecordedTrace.read(&input).whole
-    if shortening.isConfirmed { symbols.run.behaviors[TraceSymbols.defaultGroup]?.origin = .shortened }
-    symbols.run.behaviors[TraceSymbols.defaultGroup]?.failure = shortening.failure
-    behaviors = symbols.run.behaviors
+    behaviors = trace.recording.behaviors
+    if shortening.isConfirmed { behaviors[TraceSymbols.defaultGroup]?.origin = .shortened }
+    behaviors[TraceSymbols.defaultGroup]?.failure = shortening.failure
     Redaction.apply(to: symbols)
   }
 
@@ -84,7 +84,7 @@ struct ResultTrace {
 
   func checked(as name: String) throws -> CheckResult {
     var options = CheckOptions(reading: readingOptions)
-    options.allowed = symbols.run.allowedNames
+    options.allowed = trace.acceptance.allowedNames
     return try TraceChecker.check(sources: [ByteSource(bytes: native, name: name)], options: options)
   }
 
@@ -98,25 +98,22 @@ struct ResultTrace {
 
   private var readingOptions: ReadingOptions {
     var options = ReadingOptions(format: .native)
-    options.trustsGuess = symbols.run.trustsGuess
-    options.voters = symbols.run.voters
+    options.trustsGuess = trace.acceptance.trustsGuess
     return options
   }
 
   private var native: [UInt8] {
-    let original = symbols.run.behaviors
-    if !behaviors.isEmpty { symbols.run.behaviors = behaviors }
-    defer { symbols.run.behaviors = original }
     var writer = NativeTraceWriter(
       symbols: symbols, dialect: trace.dialects.first ?? dialect, producer: Self.producer)
     if keepsOriginalServers { writer.writeIdentities(ofServersIn: events) }
     trace.write(to: &writer)
-    writer.writeRun(behaviors: behaviors)
+    writer.write(behaviors: behaviors)
     return writer.takeBytes()
   }
 
   private func bytes(_ writer: some TraceWriter) -> [UInt8] {
     var writer = writer
+    writer.write(items: trace.premises)
     writer.write(events)
     writer.finish()
     return writer.takeBytes()

@@ -39,11 +39,13 @@ struct ViewChoice {
   private var lacksStates: Bool { isClientHistory || isPlainGuess }
 
   /// A client history has no servers, and so no states.
-  private var isClientHistory: Bool { result.report.servers.isEmpty && result.symbols.run.behaviors.isEmpty }
+  private var isClientHistory: Bool {
+    result.report.servers.isEmpty && result.report.recording.behaviors.isEmpty
+  }
 
   /// Guessed lines show too little state for boxes.
   private var isPlainGuess: Bool {
-    guard result.report.guess != nil, result.symbols.run.kind == .test else { return false }
+    guard result.report.guess != nil, result.report.recording.kind == .test else { return false }
     return !result.report.findsViolation && result.report.chapters.isEmpty
   }
 

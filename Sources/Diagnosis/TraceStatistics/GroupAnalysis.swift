@@ -10,6 +10,7 @@ struct GroupAnalysis {
   let options: StatisticsOptions
   let gaps: FileGaps
   let missingEntries: MissingEntries?
+  let progress: CheckedProgress
   /// The errors of the cluster's logs; nil unless this is its main group.
   let errors: [FileErrors]?
   let allFiles: [FileID: FileErrors]
@@ -45,7 +46,6 @@ struct GroupAnalysis {
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
       WarningEvidence(group, diagnosis, answers, incidents: report.incidents).warnings
-    for warning in progressWarnings(diagnosis.ledger) { report.warnings.add(missingStep: warning) }
     return report
   }
 
@@ -54,7 +54,7 @@ struct GroupAnalysis {
   /// No rule and no warning runs for such a group, so whatever a warning can rest on must be excluded here.
   private func reportIfQuiet(_ analysis: HistoryAnalysis) -> StatisticsReport.Group? {
     let isOneOfMany = !keepsLedger && errors == nil && !group.symbols.isUnnamed(group.group)
-    guard !options.describesQuietGroups, isOneOfMany, analysis.isQuiet,
+    guard !options.describesQuietGroups, isOneOfMany, progress.isEmpty, analysis.isQuiet,
       LostEntries(group: group, missing: missingEntries).answer.facts.isEmpty,
       !MembershipTimeline(group: group, history: analysis.history).hasMisfits
     else { return nil }
@@ -64,16 +64,6 @@ struct GroupAnalysis {
     report.shownLeaderships = analysis.history.leaderships(in: group.period)
     report.keyEvents = keyEvents
     return report
-  }
-
-  /// One warning for each kind of missing step, in the order of the ledger.
-  private func progressWarnings(_ ledger: Ledger) -> [ClusterWarning] {
-    let failures = ledger.all(.noProgress).compactMap { $0.fact as? ProgressFailure }.filter {
-      group.period.overlaps($0.lines)
-    }
-    return failures.map(\.warningKind).uniqued.map { kind in
-      ClusterWarning(kind, group: group.group, facts: failures.filter { $0.warningKind == kind })
-    }
   }
 
   /// The incidents, with the facts about elections that illustrate them.
@@ -111,14 +101,14 @@ struct GroupAnalysis {
     // The disk and the requests rest on warnings alone; each program has its own thresholds, and many never warn.
     case .disk: group.answer(question, group.troubles([.diskFailed, .slowDisk]), needs: .disks)
     case .clock: Clock(group: group).answer
-    case .applyLag: ApplyLag(group: group).answer
+    case .applyLag: ApplyLag(group: group, stalls: progress.standstills(.applyStalled)).answer
     case .requests:
       group.answer(
         question,
         group.troubles([.proposalAborted, .leaderUnknown, .readDropped, .proposalDropped, .slowRead]),
         needs: .requests)
-    case .commitLatency: CommitLatency(group: group).answer
-    case .replicationLag: ReplicationLag(group: group).answer
+    case .commitLatency: CommitLatency(group: group, stalls: progress.standstills(.commitStalled)).answer
+    case .replicationLag: ReplicationLag(group: group, stalls: progress.standstills(.followerStuck)).answer
     case .quorumMargin: QuorumMargin(group: group, history: analysis.history).answer
     case .lostEntries: LostEntries(group: group, missing: missingEntries).answer
     case .membership: MembershipTimeline(group: group, history: analysis.history).answer

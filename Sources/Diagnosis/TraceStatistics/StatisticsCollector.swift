@@ -23,18 +23,21 @@ package struct StatisticsCollector {
   private let options: StatisticsOptions
   private var recorder: TrackRecorder
   private var missingEntries: [GroupID: MissingEntries] = [:]
-  private var progress: [GroupID: ProgressWatch] = [:]
   /// For the events that are passed one by one, which may not have their lifetimes yet.
   private var stage: LifetimeStage<DirectSource>
   private var usesStage = false
   private var events = 0
   private var exits: [ProcessExit] = []
-  /// The failures that a tester's output reports, each with its group if that is known.
-  package var failedTests: [(group: GroupID, test: FailedTest)] = []
-  /// The tests that the tester's output shows to have passed.
-  package var passedTestCount = 0
+  /// The stalls that the checker has found in the same events; set it before `finish`.
+  package var progress: [GroupID: CheckedProgress] = [:]
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
+
+  package var test = TestNotes()
+  /// Nil unless an item has given it.
+  package private(set) var kind: RunKind?
+  private var lifetimes = ClusterLifetimes()
+  private var hasGuesses = false
 
   package init(symbols: TraceSymbols, options: StatisticsOptions = StatisticsOptions()) {
     self.symbols = symbols
@@ -69,6 +72,18 @@ package struct StatisticsCollector {
     if numbers.keeps(event) { follow(event, dialect) } else { follow(numbers.turned(event), dialect) }
   }
 
+  /// Takes in the items of a batch, before its events.
+  package mutating func consider(items: [TraceItem]) {
+    for case .note(let note) in items {
+      switch note {
+      case .kind(let noted, _): kind = noted
+      case .lifetimes(let decided): lifetimes = decided
+      case .guessed: hasGuesses = true
+      default: test.add(note)
+      }
+    }
+  }
+
   /// Processes a batch of events that have their lifetimes.
   package mutating func consider(_ events: [TraceEvent], dialect: SourceDialect) {
     let events = events.span
@@ -76,11 +91,8 @@ package struct StatisticsCollector {
   }
 
   private mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
-    let configuration = recorder.follow(event, dialect)
+    recorder.follow(event, dialect)
     missingEntries[event.group, default: MissingEntries()].consider(event)
-    if ProgressWatch.begins(with: event, dialect, symbols) || progress.keys.contains(event.group) {
-      progress[event.group, default: ProgressWatch()].consider(event, configuration, dialect, symbols)
-    }
   }
 
   private var tracks: [ServerTrack] { recorder.tracks }
@@ -104,13 +116,16 @@ package struct StatisticsCollector {
     if usesStage {
       stage.finish()
       takeReleased()
-      if !stage.lifetimes.later.isEmpty { symbols.run.lifetimes = stage.lifetimes }
+      if !stage.lifetimes.later.isEmpty {
+        lifetimes = stage.lifetimes
+        symbols.lifetimeNames = LifetimeNames(lifetimes)
+      }
     }
     recorder.settleStops()
     exits = errors.values.flatMap(\.exits).sorted {
       ($0.latestTime, $0.position) < ($1.latestTime, $1.position)
     }
-    let identities = LogIdentities(tracks, errors, symbols)
+    let identities = LogIdentities(tracks, errors, lifetimes, hasGuesses: hasGuesses, symbols)
     recorder.add(identities.addedTracks)
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
     let defaultTracks = byGroup[TraceSymbols.defaultGroup, default: []]
@@ -125,10 +140,18 @@ package struct StatisticsCollector {
       linesWithoutServer: linesWithoutServer)
     var hosts: HostEvidence?
     var alignment = ClockAlignment(tracks, errors.sorted { $0.key < $1.key }.map(\.value), symbols)
-    let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0, default: []] }, of: tracks, symbols)
+    let assigned = ClusterErrors(
+      errors, groups: groups.map { byGroup[$0, default: []] }, of: tracks, in: lifetimes, symbols)
     // A screen prefers the larger of two quiet groups, so each size has its own count.
     var ledCounts: [Int: Int] = [:]
     func analyze(_ record: GroupRecord, _ place: Int) -> StatisticsReport.Group {
+      var record = record
+      var progress = progress[record.group] ?? CheckedProgress()
+      progress.relocate(LineNumbers(symbols: symbols).turned)
+      record.isRecordedTest = progress.isRecordedTest
+      record.stalls = progress.stalls
+      record.lifetimes = lifetimes
+      record.hasGuesses = hasGuesses
       var options = self.options
       if ledCounts[record.servers.count, default: 0] < Self.describedMinimum {
         options.describesQuietGroups = true
@@ -137,41 +160,34 @@ package struct StatisticsCollector {
       return LineNumbers(symbols: symbols).turned(
         GroupAnalysis(
           group: record, hosts: hosts ?? HostEvidence([], connections: [:], symbols), options: options,
-          gaps: gaps, missingEntries: missingEntries[record.group], errors: assigned[place],
+          gaps: gaps, missingEntries: missingEntries[record.group], progress: progress,
+          errors: assigned[place],
           allFiles: errors, keepsLedger: groups.count <= Self.ledgerMaximum,
-          hasOperator: symbols.run.kind != .model
+          hasOperator: kind != .model
         ).report)
     }
-    let sharedTracks = symbols.run.lifetimes.later.isEmpty ? [] : defaultTracks
+    let sharedTracks = lifetimes.later.isEmpty ? [] : defaultTracks
     let answered = groups.enumerated().map { place, group in
       let places = byGroup[group, default: []]
       var record = record(
         of: places.map { tracks[$0] }, group, processes: processes, period, &hosts, &alignment)
+      record.test = test
       record.presumed = identities.presumed
       record.addressChanges = identities.addressChanges
-      let outcome = progressOutcome(of: group)
-      record.progress = outcome?.recordedFailures
-      record.dueSteps = symbols.run.lifetimes.isReplaced(group) ? [] : outcome?.stalls ?? []
-      record.standstills = outcome?.standstills ?? []
       // A host's lines in one lifetime say nothing about its state in another.
       let allHosts = hosts
       defer { hosts = allHosts }
-      if symbols.run.lifetimes.number(of: group) != nil {
+      if lifetimes.number(of: group) != nil {
         let source = symbols.source(of: group)
         let others =
-          symbols.run.lifetimes.isReplaced(group)
+          lifetimes.isReplaced(group)
           ? [] : sharedTracks.filter { symbols.source(of: tracks[$0].group) != source }
         hosts = HostEvidence(
           (places + others).map { tracks[$0] }, connections: alignment.connections, exits: exits, symbols)
       }
       var answers = analyze(record, place)
-      answers.add(symbols.run.lifetimes, in: period)
-      if let outcome, record.progress != nil {
-        answers.isFromTest = true
-        answers.firstPartialLine = outcome.firstPartialLine
-        answers.latestEntry = outcome.latestEntry
-        answers.latestEntry?.relocate(LineNumbers(symbols: symbols).turned)
-      }
+      answers.add(lifetimes, in: period)
+      answers.isFromTest = progress[group]?.isRecordedTest == true
       answers.isOneOfSeveral = clusterCounts[symbols.source(of: group)] != 1
       for i in places where group != TraceSymbols.defaultGroup { recorder.releaseHistory(ofTrack: i) }
       return answers
@@ -190,26 +206,9 @@ package struct StatisticsCollector {
       report.groupWithoutEvents = answered.first { $0.situation != nil }
     }
     report.endAbandonedSides(tracks, symbols)
-    symbols.run.lifetimes.strays = report.relateSides()
+    symbols.lifetimeNames.strays = report.relateSides()
     report.protectData()
     return report
-  }
-
-  private func progressOutcome(of group: GroupID) -> ProgressWatch.Outcome? {
-    guard let watch = progress[group] else { return nil }
-    let source = symbols.source(of: group)
-    // A failure that names no group may be that of any run in the input.
-    let own = failedTests.first {
-      $0.group == TraceSymbols.defaultGroup ? progress.count == 1 : $0.group == source
-    }
-    var test = symbols.run.testNotes
-    let hasFailed = own != nil || test.failure != nil && progress.count == 1
-    if let failed = (own ?? failedTests.first)?.test {
-      test.failure = (failed.name, failed.message ?? test.failure?.reason)
-    }
-    let showsPass = test.hasPassed || passedTestCount >= progress.count
-    let hasPassed = failedTests.isEmpty && test.failure == nil && showsPass
-    return watch.outcome(test, hasFailed: hasFailed, hasPassed: hasPassed, isTest: symbols.run.kind == .test)
   }
 
   private func timeRange(besides errors: [FileID: FileErrors]) -> ClosedRange<WallTime>? {

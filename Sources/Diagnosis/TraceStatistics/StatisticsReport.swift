@@ -13,10 +13,6 @@ public struct StatisticsReport: Sendable {
     public var isOneOfSeveral = false
     /// Whether the trace is a recording of a test's messages, whose faults are deliberate.
     package var isFromTest = false
-    /// The line from which that recording lacks messages.
-    package var firstPartialLine: SourcePosition?
-    /// How far the last leader got, if the test failed for lack of agreement.
-    package var latestEntry: LatestEntry?
     /// The servers that have lines of their own, by name.
     public var servers: [ServerID]
     /// In the order of `StatisticsQuestion`.
@@ -38,6 +34,11 @@ public struct StatisticsReport: Sendable {
     package var harmlessLosses: [ServerID: WallTime] = [:]
     /// The servers among them whose losses are harmless only if they have caught up since.
     package var presumedCaughtUp: [ServerID] = []
+
+    /// How this lifetime of the cluster began; nil for its first.
+    @Indirect package var beginning: ClusterLifetime?
+    /// The servers that have lines in a lifetime, and none in its successor.
+    package var formerServers: Set<ServerID> = []
 
     /// The errors and incidents; nil for a trace without server logs, and for any group but a cluster's main one.
     @Indirect package var situation: Situation?

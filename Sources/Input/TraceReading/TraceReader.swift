@@ -27,13 +27,23 @@ package protocol TraceReader {
 
   /// Appends the events that are still held back, when reading stops before the end of the input.
   mutating func release(into events: inout [TraceEvent])
+
+  /// Removes and returns the declarations, gaps and notes that belong to the events which were read last.
+  mutating func takeItems() -> [TraceItem]
+
+  /// The behaviors from which the events so far were derived, if the file holds the states of a specification.
+  var behaviors: [GroupID: CheckedBehavior] { get }
 }
 
 extension TraceReader {
   package var producer: String? { nil }
 
+  package var behaviors: [GroupID: CheckedBehavior] { [:] }
+
   /// Most readers hold nothing back.
   package mutating func release(into events: inout [TraceEvent]) {}
+
+  package mutating func takeItems() -> [TraceItem] { [] }
 }
 
 /// Counts the lines that a reader has seen, by what became of them.
@@ -59,6 +69,8 @@ package struct ReadingTally: Hashable, Sendable {
 
   /// The tests that the input reports.
   package var tests = TesterOutput()
+  /// The results that a conversion has stored.
+  package var storedResults = RunnerResults()
   /// Whether the input has the states of one test, without the partitions and lost messages that its tester caused.
   package var hidesTestersFaults = false
   /// The first run that was told from the one before it only by the servers' states.

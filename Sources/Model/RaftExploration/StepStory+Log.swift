@@ -17,6 +17,10 @@ extension StepStory {
 
   private mutating func emitSnapshotInstalled(_ after: ServerState) {
     let snapshot = after.log.snapshot
+    // A mutant may keep a removed configuration there, without any snapshot.
+    let isSame =
+      snapshot.position == view.log.snapshot.position && snapshot.content == view.log.snapshot.content
+    guard !isSame else { return view.log.compact(into: snapshot) }
     let end = snapshot.position.index
     if after.log.lastIndex == end || end < view.log.snapshot.position.index {
       view.log = after.log

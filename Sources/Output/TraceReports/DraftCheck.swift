@@ -38,16 +38,8 @@ extension Clash {
   /// Whether two lines of one kind are enough to show it.
   fileprivate var isOfTwoLines: Bool {
     switch self {
-    case .twoLeaders, .twoVotes, .differentEntriesCommitted: true
-    case .voteForgotten, .termFell, .voteForStaleLog, .campaignWithoutNewTerm, .candidateVotesForOther,
-      .logTermNotBelowCampaign, .entryTermFalls, .entryTermAheadOfServer, .entryGap, .leaderShortensLog,
-      .entriesDiffer, .predecessorsDiffer, .commitFell, .commitsOldTerm, .commitBeyondLog,
-      .committedEntryLost, .leaderLacksCommitted, .appliedBeyondCommit,
-      .appliedOutOfOrder, .stateHashesDiffer, .acknowledgedBehindOther, .committedBeyondVerified,
-      .electedWithoutQuorum, .committedWithoutQuorum, .durableTermLost, .durableEntriesLost,
-      .acknowledgedWriteLost, .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .notLinearizable,
-      .brokenRules:
-      false
+    case .twoLeaders, .step(.votesTwice, _, _), .differentEntriesCommitted: true
+    default: false
     }
   }
 }

@@ -40,7 +40,7 @@ package struct Headline {
     let behavior = BehaviorAccount(report, context: context)
     self.behavior = behavior
     let hasHistory = behavior == nil && report.hasOneHistory
-    let mayBeCluster = hasHistory && context.symbols.run.kind != .test
+    let mayBeCluster = hasHistory && context.recording.kind != .test
     let account = mayBeCluster ? ClusterAccount(report, context: context) : nil
     assessment = Assessment(report, context: context, account: account)
     if behavior == nil { story = RunStory(report, context: context) }
@@ -126,7 +126,7 @@ package struct Headline {
     guard !hasFinding else { return nil }
     if let warning = story?.warning, !Self.isRoutine(warning, in: chapters) { return nil }
     // In a program's own run, the faults are injected.
-    if chapters.recording.isOwnRun, !result.symbols.run.declaresKind { return chapters }
+    if chapters.recording.isOwnRun, !result.report.recording.declaresKind { return chapters }
     let hasIncident = cluster?.current.isEmpty == false || cluster?.state == .outage
     return hasIncident ? nil : chapters
   }

@@ -33,6 +33,8 @@ package struct ReportContext {
   }
 
   package var symbols: TraceSymbols
+  /// What the input says about its run.
+  @Indirect package var recording = Recording()
   /// In the order of the command line.
   package var inputs: [Input]
   /// The options used to read the input, such as `--mapping`, `my.yaml`; a suggested command needs them too.
@@ -43,6 +45,8 @@ package struct ReportContext {
   package var diagnosis: Diagnosis?
   /// The report that the diagnosis belongs to; nil unless the context is that of a check of files.
   @Indirect private(set) var checked: CheckReport?
+  /// The text of the guessed lines that findings cite, by `file:line`.
+  package var quotations: [String: String] = [:]
   /// Whether a warning counts as a failure in the JUnit and SARIF reports.
   package var failsOnWarning = false
   /// The warnings and deviations that count as failures, if they were chosen by name.
@@ -58,16 +62,19 @@ package struct ReportContext {
   /// The number of files that were not read at all, such as a damaged archive or a log in an unknown format.
   var refusedCount = 0
 
-  package init(symbols: TraceSymbols, inputs: [Input]) {
+  package init(symbols: TraceSymbols, inputs: [Input], recording: Recording = Recording()) {
     self.symbols = symbols
     self.inputs = inputs
+    self.recording = recording
   }
 
   /// The context of a check of files.
   package init(_ result: CheckResult) {
-    self.init(symbols: result.symbols, inputs: result.files.map(Input.init))
+    self.init(
+      symbols: result.symbols, inputs: result.files.map(Input.init), recording: result.report.recording)
     diagnosis = result.diagnosis
     checked = result.report
+    quotations = result.quotations
     refusedCount = result.refusals.count
     olderVersions = result.files.compactMap(\.loggedErrors?.olderVersions).uniqued
     emptyJournals = result.files.filter(\.isEmptyJournal).map { Redaction.path($0.name) }
@@ -92,14 +99,15 @@ package struct ReportContext {
 
   /// The options with which another command accepts the same departures.
   package var allowingOptions: [String] {
-    let names = symbols.run.allowedNames.filter { name in !WarningKind.all.contains { $0.name == name } }
+    let allowed = checked?.acceptance.allowedNames ?? []
+    let names = allowed.filter { name in !WarningKind.all.contains { $0.name == name } }
     return names.isEmpty ? [] : ["--allow", names.sorted().joined(separator: ",")]
   }
 
   /// The phases of the cluster that some statistics are about, as the check found them if there was one.
   package func course(of statistics: StatisticsReport) -> ClusterCourse? {
     if let checked, let diagnosis { return diagnosis.course(of: statistics, checked, symbols) }
-    return symbols.run.kind == .test ? nil : ClusterCourse(statistics, symbols)
+    return recording.kind == .test ? nil : ClusterCourse(statistics, symbols)
   }
 
   /// Whether every file has only journalctl's note that there are no entries.
@@ -143,9 +151,9 @@ package struct ReportContext {
 
   /// Whether a warning is about a wrong or missing step or a failed test, and not a symptom of faults.
   package static func isStep(_ warning: ClusterWarning) -> Bool {
-    let isStandstill = warning.facts.contains { $0 is ReplicationStall }
+    let isStalled = !warning.facts.all(Finding.self).isEmpty
     let isSuspicion = warning.kind.category == .suspectedViolation
-    return warning.missingStep != nil || isStandstill || isSuspicion || warning.kind == .testFailed
+    return isStalled || isSuspicion || warning.kind == .testFailed
   }
 
   package func fails(on warning: ClusterWarning) -> Bool {

@@ -57,8 +57,4 @@ extension BehaviorIndex {
       )
     }
   }
-
-  private func witness(_ act: Act, _ statement: Statement) -> Witness {
-    Witness(position: states[act.step].position, server: act.server, statement: statement)
-  }
 }

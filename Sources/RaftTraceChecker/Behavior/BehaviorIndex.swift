@@ -41,6 +41,10 @@ struct BehaviorIndex {
   let hasFixedMembers: Bool
   /// Whether servers call each other's functions, which may take several steps, as in FizzBee.
   let hasCalls: Bool
+  /// The variable of the roles, or a phrase for it, if its values were not understood.
+  let unreadRoles: String?
+  /// The variables that were not read, and that seem to hold the log that is on disk.
+  let durableCopies: [String]
   private let isExcerpt: Bool
 
   init(_ behavior: CheckedBehavior, configurations: [ConfigurationID: Configuration]) {
@@ -55,6 +59,8 @@ struct BehaviorIndex {
     }
     hasCalls = behavior.checker == "FizzBee"
     isExcerpt = behavior.origin == .excerpt
+    unreadRoles = behavior.missingParts.contains("role") ? behavior.usedVariables["role"] ?? "the role" : nil
+    durableCopies = behavior.unusedVariables.filter(\.namesDurableLog)
     var sent: [Message: Int] = [:]
     for (step, state) in states.enumerated() {
       steps[state.position] = step
@@ -84,10 +90,9 @@ struct BehaviorIndex {
     let before = change.before
     let after = change.after
     guard let act = act(of: change) else { return }
-    func becomes(_ role: Role) -> Bool { after.has(role) && !(before.has(role) && change.keepsTerm) }
     if !change.keepsTerm { arrivals[act.term, default: []].append(act) }
-    if becomes(.candidate) { campaigns[act.term, default: []].append(act) }
-    if becomes(.leader) { elections[act.term, default: []].append(act) }
+    if change.becomes(.candidate) { campaigns[act.term, default: []].append(act) }
+    if change.becomes(.leader) { elections[act.term, default: []].append(act) }
     if let candidate = change.newVote {
       votes[act.term, default: []].append((act, candidate))
       if candidate != change.id { showsVotes = true }
@@ -119,6 +124,33 @@ struct BehaviorIndex {
   }
 
   func step(at position: SourcePosition) -> Int? { steps[position] }
+
+  /// The step that a finding is about; the first stands for the states that were dropped.
+  func step(of finding: Finding) -> Int { steps[finding.lastLine.position] ?? 0 }
+
+  /// What the step of a finding does to its server.
+  func change(of finding: Finding) -> ServerChange? {
+    changes[step(of: finding)].first { $0.id == finding.lastLine.server }
+  }
+
+  func witness(_ act: Act, _ statement: Statement) -> Witness {
+    Witness(position: states[act.step].position, server: act.server, statement: statement)
+  }
+
+  /// Cites each step by what a server does in it, or else by the term that a server has.
+  func witnesses(at steps: [Int?]) -> [Witness] {
+    steps.compactMap(\.self).uniqued.compactMap { step in
+      let state = states[step]
+      for change in changes[step] {
+        if let act = act(of: change), let deed = change.deed(in: act.term) { return witness(act, deed) }
+      }
+      for server in changes[step].map(\.after) + state.servers {
+        guard let term = server.shownTerm ?? state.globalTerm else { continue }
+        return Witness(position: state.position, server: server.id, statement: .inTerm(term))
+      }
+      return nil
+    }
+  }
 
   /// Whether the state before a step is known.
   func isExact(_ step: Int) -> Bool {
@@ -160,6 +192,14 @@ struct BehaviorIndex {
     states[election.step].globalTerm == nil && arrivals[election.term]?.first?.step != 0
   }
 
+  /// Whether every server has voted in the term of an election, so that no vote from before the first state is unknown.
+  func showsEachVote(before election: Act) -> Bool {
+    guard election.step > 0, states[election.step].globalTerm == nil else { return false }
+    return states[election.step - 1].servers.allSatisfy {
+      $0.shownVote != nil && $0.shownTerm == election.term
+    }
+  }
+
   /// Whether a leader moves alone into a term that another server has begun, and still leads.
   func keepsOffice(_ change: ServerChange, _ act: Act) -> Bool {
     let staysLeader = change.before.has(.leader) && change.after.has(.leader)
@@ -190,6 +230,11 @@ struct BehaviorIndex {
 }
 
 extension String {
+  fileprivate var namesDurableLog: Bool {
+    let isDurable = mentions("durable", "persist", "fsync", "flush") || lowercased().hasPrefix("stable")
+    return isDurable && mentions("log", "entr", "index", "len", "state")
+  }
+
   /// Whether a name from a specification contains one of these lowercase words.
   func mentions(_ words: String...) -> Bool {
     let name = lowercased().filter(\.isLetter)

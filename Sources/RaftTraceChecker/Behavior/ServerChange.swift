@@ -10,6 +10,18 @@ struct ServerChange {
   var restarts: Bool { events.contains { $0.kind == .start } }
   var keepsTerm: Bool { before.shownTerm == after.shownTerm }
 
+  func becomes(_ role: Role) -> Bool { after.has(role) && !(before.has(role) && keepsTerm) }
+
+  /// The most telling thing that the server does; nil if it only changes its term or other variables.
+  func deed(in term: Term) -> Statement? {
+    if becomes(.leader) { return .becameLeader(term) }
+    if becomes(.candidate) { return .becameCandidate(term) }
+    if let candidate = newVote { return .voted(candidate: candidate, term) }
+    if let commit = newCommit { return .committed(commit.index, entryTerm: commit.entryTerm) }
+    if let entry = addedEntries.first { return .appended(entry) }
+    return sent.first.map { .sent($0) }
+  }
+
   var lowersCommitIndex: Bool {
     guard let old = before.observation.commitIndex.value, let new = after.observation.commitIndex.value else {
       return false

@@ -9,16 +9,105 @@ import SafetyRules
 /// - a miscounted vote, or too few counted ones: if it leads to a violation.
 /// - a membership change that is too large or too early: if it lies between two quorums that share no server.
 struct SpecificationRules {
-  private typealias Act = BehaviorIndex.Act
+  typealias Act = BehaviorIndex.Act
 
-  private let record: BehaviorRecord
-  private(set) var findings: [BehaviorFinding] = []
+  let index: BehaviorIndex
+  let judge: RecordJudge
+  /// The steps that the six rules contradict, including those that a variant of Raft allows.
+  private(set) var contradicted: [FaultyStep] = []
+  /// By step; within a step, the most specific comes first.
+  ///
+  /// One that a variant of Raft may allow needs `harm`.
+  private(set) var findings: [Finding] = []
+  /// Those of them that the report has listed as refutations.
+  private(set) var refutations: [Finding] = []
 
-  private var index: BehaviorIndex { record.index }
+  init(_ index: BehaviorIndex, _ record: TermRecord) {
+    self.index = index
+    let servers = index.states.flatMap(\.servers).map(\.id).uniqued
+    let electorate = Electorate(among: servers) { server, position in
+      index.step(at: position).map { index.configurations(of: server, in: $0) } ?? []
+    }
+    judge = RecordJudge(record, electorate, assuming: [.declarable, .noHabits])
+    var steps: [FaultyStep] = []
+    judge.forEachOutcome { _, outcome, _ in steps += outcome.faulty.asList }
+    contradicted = steps
+    checkVariables()
+    findings += contradicted.filter { !isMiscount($0) }.compactMap(finding)
+    findings.sort { index.step(of: $0) < index.step(of: $1) }
+    for i in findings.indices where findings[i].lacksMajority && mayHaveOwnQuorum(findings[i]) {
+      findings[i].needs.insert(.ownConfiguration)
+    }
+  }
 
-  init(_ record: BehaviorRecord) {
-    self.record = record
+  /// Adds the findings of the replay and of the properties, which may prove those of the states.
+  func joining(_ report: CheckReport) -> SpecificationRules {
+    let listed = report.findings.filter {
+      $0.group == index.group && index.step(at: $0.lastLine.position) != nil
+    }
+    let refuted = listed.filter { !$0.nearMisses.isEmpty }.map(inStates)
+    let reported = refuted + listed.filter { !$0.isRefutation }.map(allowingForPulledEntry)
+    let own = findings.map { finding in
+      reported.first(where: finding.isConfirmed).map(finding.confirmed) ?? finding
+    }
+    let all = own.filter(\.isProven) + reported + own.filter { !$0.isProven }
+    var joined = self
+    joined.refutations = refuted
+    joined.findings = all.sorted { index.step(of: $0) < index.step(of: $1) }
+    return joined
+  }
 
+  /// The replay's finding with the sending of its message, and with the causes of its own term.
+  func inStates(_ refutation: Finding) -> Finding {
+    let step = index.step(of: refutation)
+    // What the server did in an earlier term is rarely why this step is wrong.
+    let term = index.states[max(0, step - 1)][refutation.server]?.shownTerm
+    let causes = refutation.causes.filter { cause in
+      index.step(at: cause.position).map { index.states[$0][refutation.server]?.shownTerm == term } ?? false
+    }
+    var finding = refutation
+    finding.causes = causes + index.witnesses(at: index.senders[step])
+    finding.recorded?.place = place(of: refutation.server, at: step)
+    return finding
+  }
+
+  /// A server may hold a copy of an entry without having adopted its term, as in MongoDB.
+  private func allowingForPulledEntry(_ violation: Finding) -> Finding {
+    guard case .entryTermAheadOfServer(_, let term, _) = violation.clash else { return violation }
+    let isPulled = (index.elections[term] ?? []).contains {
+      $0.server != violation.lastLine.server && $0.step < index.step(of: violation)
+    }
+    return isPulled ? violation.assuming(.harm) : violation
+  }
+
+  /// Whether the votes that a candidate has counted show that no voter need have compared the logs wrongly.
+  private func isMiscount(_ election: FaultyStep) -> Bool {
+    guard case .winsWithStaleLog = election.fault else { return false }
+    return findings.contains { finding in
+      let isSameElection = finding.server == election.step.server && finding.recorded?.term == election.term
+      return isSameElection && finding.breaks(.countedVotesArrived, .leaderHasVotes)
+    }
+  }
+
+  /// A fault that only a specification's other variables show.
+  func faultyStep(_ fault: RuleFault, _ act: Act, _ shown: Statement, because evidence: [Int?]) -> FaultyStep
+  {
+    FaultyStep(
+      fault: fault, group: index.group, step: index.witness(act, shown), term: act.term,
+      evidence: index.witnesses(at: evidence), place: place(of: act.server, at: act.step))
+  }
+
+  private func place(of server: ServerID, at step: Int) -> TermRecord.Place {
+    let history = judge.record.histories(of: server).first ?? 0
+    let state = judge.record.histories[history].states.lastIndex {
+      index.step(at: $0.position) ?? .max <= step
+    }
+    return TermRecord.Place(history: history, index: state ?? 0)
+  }
+
+  // MARK: - The variables
+
+  private mutating func checkVariables() {
     // Across a gap, the difference between two states may come from other steps.
     for change in index.changes.joined()
     where index.isExact(change.step) && !change.before.observation.isEmpty {
@@ -36,13 +125,11 @@ struct SpecificationRules {
 
   private mutating func addFailureToStepDown(_ change: ServerChange, _ act: Act) {
     guard let led = change.before.shownTerm else { return }
-    let faulty = record.faultyStep(.keepsOffice(of: led), act, .leads(act.term))
     let election = index.election(of: act.server, in: led, through: act.step)
-    var finding = index.finding(
-      faulty, act, faulty.step.statement, [election, index.arrivals[act.term]?.first],
-      isProven: change.after.observation.votedFor.isKnown && change.after.shownVote != act.server)
-    finding.refutation = faulty.refutation
-    findings.append(finding)
+    let lacksOwnVote = change.after.observation.votedFor.isKnown && change.after.shownVote != act.server
+    add(
+      .keepsOffice(of: led), act, .leads(act.term), [election, index.arrivals[act.term]?.first],
+      needing: lacksOwnVote ? [] : .harm)
   }
 
   private mutating func checkAnswer(_ change: ServerChange, _ act: Act) {
@@ -59,7 +146,7 @@ struct SpecificationRules {
     else { return }
     add(
       .votesTwice(first: first.candidate, second: candidate), act,
-      .voted(candidate: candidate, act.term), [first.act], isCertain: false)
+      .voted(candidate: candidate, act.term), [first.act], needing: [.harm, .inference])
   }
 
   private mutating func checkCountedVotes(_ change: ServerChange, _ act: Act) {
@@ -115,11 +202,11 @@ struct SpecificationRules {
   }
 
   private mutating func add(
-    _ fault: RuleFault, _ act: Act, _ shown: Statement, _ evidence: [Act?], isCertain: Bool = true
+    _ fault: RuleFault, _ act: Act, _ shown: Statement, _ evidence: [Act?], needing needs: Needs = .harm
   ) {
-    var finding = index.finding(record.faultyStep(fault, act, shown), act, shown, evidence)
-    finding.isCertain = isCertain
-    findings.append(finding)
+    let senders = fault.rule == .countedVotesArrived ? index.senders[act.step] : []
+    let faulty = faultyStep(fault, act, shown, because: evidence.map { $0?.step } + senders)
+    findings.append(faulty.refutation(needing: needs))
   }
 
   private mutating func checkMembership(_ act: Act) {
@@ -127,5 +214,21 @@ struct SpecificationRules {
       let (fault, evidence) = index.fault(of: change)
     else { return }
     add(.changesMembers(to: change.new, fault), act, .configurationIs(change.new), [evidence])
+  }
+}
+
+extension Finding {
+  fileprivate func isConfirmed(by other: Finding) -> Bool {
+    let isSameRule = other.rule == rule || other.breaks(.leaderHasVotes) && breaks(.countedVotesArrived)
+    return isSameRule && sharesStep(with: other)
+  }
+
+  /// The finding once the replay or a property has proven the same.
+  func confirmed(by proof: Finding) -> Finding {
+    var finding = self
+    finding.needs = []
+    // The messages show why a server changed its log, or what it was told to commit.
+    if proof.isRefutation, [4, 5].contains(recorded?.fault.ruleNumber) { finding.causes += proof.causes }
+    return finding
   }
 }

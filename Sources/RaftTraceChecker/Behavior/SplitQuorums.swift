@@ -40,8 +40,8 @@ struct SplitQuorums {
   }
 
   /// The wrong changes among them.
-  func suspects(among findings: [BehaviorFinding]) -> [BehaviorFinding] {
-    let wrong = findings.filter { $0.changesMembership && changes.map(\.step).contains($0.step) }
+  func suspects(among findings: [Finding], in index: BehaviorIndex) -> [Finding] {
+    let wrong = findings.filter { $0.changesMembership && changes.map(\.step).contains(index.step(of: $0)) }
     let direct = wrong.filter { !$0.breaks(.changeNeedsOwnCommit) }
     guard direct.isEmpty else { return direct }
     // That rule keeps a leader from missing the change of an earlier one.

@@ -38,9 +38,10 @@ extension Clash {
   /// The server, if the clash says no more than that it lacks what it had stored.
   fileprivate var forgetfulServer: ServerID? {
     switch self {
-    case .termFell(let server, _, _), .durableTermLost(let server, _, _), .commitFell(let server, _, _),
+    case .step(.lowersTerm, let server, _), .durableTermLost(let server, _, _),
+      .step(.lowersCommit, let server, _),
       .durableEntriesLost(let server, _, _), .commitBeyondLog(let server, _, _),
-      .voteForgotten(let server, _, nil, _):
+      .step(.forgetsVote, let server, _):
       server
     default: nil
     }

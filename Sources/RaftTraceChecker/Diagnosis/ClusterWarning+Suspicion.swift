@@ -10,7 +10,7 @@ extension ClusterWarning {
       kind = .suspectedTwoLeaders
       fact.leaders = [first, second]
       fact.term = term
-    case .twoVotes(let voter, _, _, let term):
+    case .step(.votesTwice, let voter, let term):
       kind = .suspectedSecondVote
       fact.subject = voter
       fact.term = term

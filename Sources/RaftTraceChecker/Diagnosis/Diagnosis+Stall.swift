@@ -1,18 +1,23 @@
 extension Diagnosis {
   /// The stall at the end of a run that none of its wrong steps can explain, and that so points to a second bug.
   package func stallBesideFault(in report: CheckReport) -> ClusterWarning? {
-    let suspected = report.suspicion?.faulty
+    let suspected = report.suspicion?.recorded
     guard let group = story?.group ?? suspected?.group else { return nil }
     let blamed = story?.wrongStep ?? suspected?.step
 
     return warnings.first { warning in
-      guard let stall = warning.missingStep, stall.lastsToEnd, !stall.isProbable else { return false }
+      guard let stall = warning.missingStep, stall.lastsToEnd, !stall.isProbable else {
+        return false
+      }
       let findings = report.findings.filter { $0.group == warning.group }
       let isViolated = warning.group == group || !findings.isEmpty
       // After damage, correct servers may wait forever.
       if isViolated, !report.damage.isEmpty { return false }
       let steps = (warning.group == group ? blamed.asList : []) + findings.flatMap(\.wrongLines)
-      return !steps.contains(where: stall.mayFollow)
+      // No election reads a commit index, so a wrong one cannot keep a running quorum from electing a leader.
+      let commits = stall.kind == .noLeaderElected ? steps.filter { $0.statement.commitIndex != nil } : []
+      let candidates = steps.filter { step in !commits.contains { $0.position == step.position } }
+      return !candidates.contains(where: stall.mayFollow)
     }
   }
 }
@@ -26,7 +31,7 @@ extension Finding {
   }
 }
 
-extension ProgressFailure {
+extension Stall {
   /// Whether a wrong step that did no damage may have caused it.
   fileprivate func mayFollow(from step: Witness) -> Bool {
     let isAboutElections = warningKind.category == .noLeader

@@ -12,8 +12,6 @@ public struct Diagnosis: Sendable {
   /// Nil if nothing is violated.
   public var story: ViolationStory? { storedStory }
   @Indirect private var storedStory: ViolationStory?
-  /// Nil unless the input is a model checker's behavior.
-  @Indirect package var behaviorStory: BehaviorStory?
 
   /// False if the absence of a leader says nothing, because no line could have shown one.
   private var mayShowLeader = true
@@ -40,7 +38,7 @@ public struct Diagnosis: Sendable {
   package func course(of part: StatisticsReport, _ report: CheckReport, _ symbols: TraceSymbols)
     -> ClusterCourse?
   {
-    guard report.hasOneHistory, mayShowLeader, symbols.run.kind != .test else { return nil }
+    guard report.hasOneHistory, mayShowLeader, report.recording.kind != .test else { return nil }
     let omitted = Set(statistics?.groups.map(\.group) ?? []).subtracting(part.groups.map(\.group))
     let own = warnings.filter { !omitted.contains($0.group) }
     let safety = report.safety(without: omitted.union(containedGroups))
@@ -98,10 +96,11 @@ public struct Diagnosis: Sendable {
     return notableWarnings.filter { !$0.isExplained(by: incidents) }
   }
 
-  /// Adds the tests that failed according to the files themselves.
-  func adding(testsOf files: [TraceInput.File], _ symbols: TraceSymbols) -> Diagnosis {
+  /// Adds the tests that failed according to the input itself.
+  func adding(testsOf files: [TraceInput.File], _ recording: Recording, _ symbols: TraceSymbols) -> Diagnosis
+  {
     var diagnosis = self
-    diagnosis.warnings = ClusterWarning.failedTests(in: files, symbols) + warnings
+    diagnosis.warnings = ClusterWarning.failedTests(in: files, recording, symbols) + warnings
     return diagnosis
   }
 
@@ -125,12 +124,11 @@ public struct Diagnosis: Sendable {
     return diagnosis
   }
 
-  /// Replaces the warnings, which are for operators, with the story of the behavior if the input is a model's.
-  package func explaining(_ report: CheckReport, ofBehaviorsIn symbols: TraceSymbols) -> Diagnosis {
-    guard symbols.run.kind == .model else { return self }
+  /// Removes the warnings, which are for operators, if the input is a model's.
+  package func limited(toKindOf report: CheckReport) -> Diagnosis {
+    guard report.recording.kind == .model else { return self }
     var diagnosis = self
     diagnosis.warnings = []
-    diagnosis.behaviorStory = BehaviorStory(report, symbols: symbols)
     return diagnosis
   }
 
@@ -147,10 +145,13 @@ public struct Diagnosis: Sendable {
     let contained = report.groupsWithContainedViolations(statistics)
     containedGroups = contained
     isViolationContained = !contained.isEmpty && report.safety(without: contained).proofs.isEmpty
+    statistics?.addWarnings(of: report.progress)
     statistics?.protectData(given: report.checkedData.filter { !contained.contains($0.key) })
     storedStatistics = statistics
     storedStory = ViolationStory(report, statistics)
-    var warnings = statistics.map { $0.groups + $0.groupWithoutEvents.asList }?.flatMap(\.warnings) ?? []
+    var warnings =
+      statistics.map { $0.groups + $0.groupWithoutEvents.asList }?.flatMap(\.warnings)
+      ?? report.progress.flatMap(\.warnings)
     // A loss that is proven is no longer a suspicion.
     warnings.removeAll { warning in
       warning.kind == .suspectedLostWrites

@@ -1,22 +1,20 @@
 /// The contradiction in a finding, as data; `TraceRendering` puts it into words.
 package enum Clash: Hashable, Sendable {
+  /// A step that one of the six rules contradicts, whichever lines show it; its server has reached at least this term.
+  case step(RuleFault, by: ServerID, in: Term)
   case twoLeaders(ServerID, ServerID, Term)
-  case twoVotes(voter: ServerID, ServerID, ServerID, Term)
-  /// The vote of this term was lost (`now` is nil) or changed.
-  case voteForgotten(voter: ServerID, given: ServerID, now: ServerID?, Term)
-  case termFell(ServerID, from: Term, to: Term)
-  case voteForStaleLog(voter: ServerID, candidate: ServerID, candidateLog: LogEnd, voterLog: LogEnd)
+  /// A vote that was stored is replaced, and no line shows the second one being given.
+  case voteChanged(voter: ServerID, given: ServerID, now: ServerID, Term)
   case campaignWithoutNewTerm(ServerID, Term)
   case candidateVotesForOther(ServerID, votedFor: ServerID?, Term)
   case logTermNotBelowCampaign(ServerID, Term, lastLogTerm: Term)
   case entryTermFalls(ServerID, LogEntry, after: Term)
   case entryTermAheadOfServer(ServerID, entryTerm: Term, currentTerm: Term)
   case entryGap(ServerID, expected: LogIndex, found: LogIndex)
-  case leaderShortensLog(ServerID, Term, from: LogIndex)
+
   case entriesDiffer(LogIndex, Term)
   case predecessorsDiffer(LogPosition, Term, Term)
-  case commitFell(ServerID, from: LogIndex, to: LogIndex)
-  case commitsOldTerm(leader: ServerID, Term, LogIndex, entryTerm: Observed<Term>)
+
   case commitBeyondLog(ServerID, commitIndex: LogIndex, lastLogIndex: LogIndex)
   case committedEntryLost(ServerID, commitIndex: LogIndex, from: LogIndex)
   case leaderLacksCommitted(
@@ -29,8 +27,7 @@ package enum Clash: Hashable, Sendable {
   /// The follower acknowledged entries after one that it lacks: its own entry there has another term, or is missing (nil).
   case acknowledgedBehindOther(ServerID, LogIndex, previous: LogPosition, own: Term?)
   case committedBeyondVerified(ServerID, LogIndex, Term, verified: LogIndex)
-  case electedWithoutQuorum(ServerID, Term, votes: Int, voters: Int)
-  case committedWithoutQuorum(ServerID, LogIndex, Term, acknowledgements: Int, voters: Int)
+
   /// A server restarted with a lower term than it had persisted.
   case durableTermLost(ServerID, had: Term, now: Term)
   /// A server restarted without committed entries that it had persisted.
@@ -44,13 +41,36 @@ package enum Clash: Hashable, Sendable {
   case notLinearizable(NameID?, operations: Int)
   /// No action of Raft explains a step; these come closest.
   case brokenRules([NearMiss])
+  /// A step that Raft requires did not happen.
+  indirect case stall(Stall)
 }
 
 extension Clash {
+  /// A vote that its server no longer has; `now` is the one in its place.
+  static func lostVote(
+    of voter: ServerID, for given: ServerID, now: ServerID?, in term: Term, inRestart: Bool
+  ) -> Clash {
+    guard let now else { return .step(.forgetsVote(given, inRestart: inRestart), by: voter, in: term) }
+    return .voteChanged(voter: voter, given: given, now: now, term)
+  }
+
   /// The name of the case or of the closest rule, which `minimize` reports and `explain` accepts.
   package var name: String {
-    if case .brokenRules(let misses) = self, let closest = misses.first { return closest.rule.name }
-    return Mirror(reflecting: self).children.first?.label ?? "\(self)"
+    switch self {
+    case .step(.votesTwice, _, _): "twoVotes"
+    case .step(.forgetsVote, _, _), .voteChanged: "voteForgotten"
+    case .step(.lowersTerm, _, _): "termFell"
+    case .step(.votesForStaleLog, _, _): "voteForStaleLog"
+    case .step(.fewVotes, _, _): "electedWithoutQuorum"
+    case .step(.removesAsLeader, _, _): "leaderShortensLog"
+    case .step(.lowersCommit, _, _): "commitFell"
+    case .step(.lowersApplied, _, _): "appliedOutOfOrder"
+    case .step(.commitsOldTerm, _, _): "commitsOldTerm"
+    case .step(.fewCopies, _, _): "committedWithoutQuorum"
+    case .step(let fault, _, _): fault.rule.name
+    case .brokenRules(let misses): misses.first?.rule.name ?? ConformanceDescription.name
+    default: Mirror(reflecting: self).children.first?.label ?? "\(self)"
+    }
   }
 
   /// Whether it relies on two names that turned out to denote one server.
@@ -62,20 +82,20 @@ extension Clash {
   /// The two servers that it assumes to be different, if there are such.
   package var distinctServers: [ServerID] {
     switch self {
-    case .twoLeaders(let a, let b, _), .twoVotes(_, let a, let b, _): [a, b]
-    case .voteForgotten(_, let a, let b, _), .candidateVotesForOther(let a, let b, _):
-      b.map { [a, $0] } ?? []
+    case .twoLeaders(let a, let b, _), .step(.votesTwice(let a, let b), _, _),
+      .voteChanged(_, let a, let b, _):
+      [a, b]
+    case .candidateVotesForOther(let a, let b?, _): [a, b]
     case .brokenRules(let misses): misses.first?.distinctServers ?? []
-    case .termFell, .voteForStaleLog, .campaignWithoutNewTerm, .logTermNotBelowCampaign, .entryTermFalls,
-      .entryTermAheadOfServer, .entryGap, .leaderShortensLog, .entriesDiffer, .predecessorsDiffer,
-      .commitFell,
-      .commitsOldTerm, .commitBeyondLog, .committedEntryLost, .leaderLacksCommitted,
-      .differentEntriesCommitted,
-      .appliedBeyondCommit, .appliedOutOfOrder, .stateHashesDiffer, .acknowledgedBehindOther,
-      .committedBeyondVerified, .electedWithoutQuorum,
-      .committedWithoutQuorum, .durableTermLost, .durableEntriesLost,
-      .acknowledgedWriteLost, .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .notLinearizable:
-      []
+    default: []
     }
+  }
+}
+
+extension LogEnd {
+  /// Nil unless both the index and the term are known; an empty log needs no term.
+  package var position: LogPosition? {
+    guard let index = index.value else { return nil }
+    return index == .zero ? .zero : term.value.map { LogPosition(term: $0, index: index) }
   }
 }

@@ -15,11 +15,18 @@ public struct Finding: Hashable, Sendable {
   package var missingStep: MissingStep?
   /// The witness that is the message on which the server probably acted.
   package private(set) var trigger: Witness?
-  /// What is wrong, if the record of terms has found the step.
-  package var recordedFault: RuleFault?
-  package var recordedTerm: Term?
+  /// Holds `recorded` on the heap: it is large, and Swift 6.3's optimizer fails on a stored optional of that type.
+  private var recordedSteps: [FaultyStep] = []
+  /// What it takes for granted, and the recording grants so far.
+  package var premises: Needs = []
+  /// What it takes for granted, and the recording does not grant; it is then a *doubt*, and no proof.
+  package var needs: Needs = []
+  /// Whether a doubt makes the check inconclusive, as damage and contradictions do; other doubts are only cited.
+  var withholdsVerdict = false
   /// For a read that is not linearizable, what it could have returned.
   package var readChoice: ReadChoice?
+  /// The variables of a specification that were not understood, and in which an earlier step may have gone wrong.
+  package internal(set) var unreadVariables: [String] = []
   package var unlistedCount = 0
 
   package init(
@@ -31,6 +38,15 @@ public struct Finding: Hashable, Sendable {
     self.clash = clash
     self.witnesses = witnesses
     self.firstUnexplained = firstUnexplained
+  }
+
+  /// What a rule has found for the property that repeats it.
+  ///
+  /// - Parameter line: that of the wrong step; nil if no line alone is to blame.
+  init(_ clash: Clash, in group: GroupID, _ witnesses: [Witness], blaming line: SourcePosition?) {
+    self.init(
+      property: clash.repeatedProperty, group: group, clash: clash, witnesses: witnesses,
+      firstUnexplained: line)
   }
 
   /// Refutes a step.
@@ -47,7 +63,29 @@ public struct Finding: Hashable, Sendable {
       causes: causes.filter { $0.position != event.position })
   }
 
+  /// The step as the six rules contradict it, if the record of terms has found it.
+  package var recorded: FaultyStep? {
+    get { recordedSteps.first }
+    set { recordedSteps = newValue.asList }
+  }
+
   package var isRefutation: Bool { property == nil }
+
+  func assuming(_ premise: Needs) -> Finding {
+    var finding = self
+    finding.premises.formUnion(premise)
+    return finding
+  }
+
+  /// The same finding as a doubt.
+  ///
+  /// - Parameter withholdsVerdict: nil leaves that to whether it is damage.
+  func doubted(needing open: Needs, withholdsVerdict: Bool? = nil) -> Finding {
+    var doubt = alone
+    doubt.needs = open
+    doubt.withholdsVerdict = withholdsVerdict ?? (Damage(self) != nil)
+    return doubt
+  }
 
   /// The name of the property, or else of the rule, as `--only`, `--allow` and `explain` accept it.
   public var name: String { property?.name ?? rule?.name ?? ConformanceDescription.name }
@@ -90,6 +128,9 @@ public struct Finding: Hashable, Sendable {
 
   package var rule: Rule? { property?.rule ?? nearMisses.first?.rule }
 
+  /// The property that it violates, or that repeats the rule which the record of terms finds broken.
+  var threatenedProperty: PropertyKind? { property ?? recorded?.clash?.repeatedProperty }
+
   /// Whether it is what a wrong step leads to.
   var isHarm: Bool { property?.isSymptom == true || Damage(property) != nil }
 
@@ -104,7 +145,9 @@ public struct Finding: Hashable, Sendable {
 extension Finding: SampledFinding {
   package var sort: FindingSort {
     let cited = isRefutation ? [server] : witnesses.map(\.server).uniqued.sorted()
-    return FindingSort(rules: brokenRules.map(\.name), group: group, servers: clash.distinctServers + cited)
+    return FindingSort(
+      rules: brokenRules.map(\.name) + ["\(premises.rawValue)"], group: group,
+      servers: clash.distinctServers + cited)
   }
 }
 

@@ -2,7 +2,7 @@
 extension Finding {
   /// Nil if the broken rule is about messages, disks, reads or membership, or if the line has other values.
   package var fault: RuleFault? {
-    if let recordedFault { return recordedFault }
+    if let recorded { return recorded.fault }
     guard let miss = nearMisses.first else { return nil }
     switch (miss.rule, miss.expected, miss.found, shown) {
     case (.voteIsKept, _, _, .sent(let message)) where message.body.comesFromLeader: return nil
@@ -19,7 +19,7 @@ extension Finding {
 
   /// The term in which the server takes the step; nil if no cited line shows it.
   package var termOfFault: Term? {
-    if let recordedTerm { return recordedTerm }
+    if let recorded { return recorded.term }
     if let miss = nearMisses.first, miss.rule == .commitNeedsCurrentTerm,
       case .term(let own)? = miss.expected
     {

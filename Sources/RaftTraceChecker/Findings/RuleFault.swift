@@ -6,11 +6,19 @@ package enum RuleFault: Hashable, Sendable {
     /// Those of them whose support has a line.
     package let shown: [ServerID]
     package let voterCount: Int
+    /// The voters that had cleared their votes, and whose second votes would have made a quorum.
+    package internal(set) var forgetful: [ServerID] = []
 
     package init(supporters: [ServerID], shown: [ServerID], voterCount: Int) {
       self.supporters = supporters
       self.shown = shown
       self.voterCount = voterCount
+    }
+
+    /// Those of the voters whose support has a line; no other supports the decision.
+    init(among voters: [ServerID], supports: (ServerID) -> Bool) {
+      let supporters = voters.filter(supports)
+      self.init(supporters: supporters, shown: supporters, voterCount: voters.count)
     }
 
     package var needed: Int { Quorum.majority(of: voterCount) }
@@ -22,7 +30,7 @@ package enum RuleFault: Hashable, Sendable {
   case votesTwice(first: ServerID, second: ServerID)
 
   // Rule 2
-  case votesForStaleLog(candidate: ServerID, LogPosition, own: LogPosition)
+  case votesForStaleLog(candidate: ServerID, LogEnd, own: LogEnd)
   /// The votes are not shown, but every quorum has a server with a more up-to-date log.
   case winsWithStaleLog(LogPosition, voter: ServerID, votersLog: LogPosition)
 
@@ -40,12 +48,15 @@ package enum RuleFault: Hashable, Sendable {
   case keepsConflict(LogPosition, leadersTerm: Term?)
   /// `leader` is nil if the server's term has none.
   case storesForeignEntry(LogPosition, leader: ServerID?)
-  case storesOtherCommand(LogPosition, leader: ServerID)
+  /// `movesSnapshot` says that the server already had an entry there, and that the step has changed its snapshot.
+  case storesOtherCommand(LogPosition, leader: ServerID, movesSnapshot: Bool)
   /// `isInterrupted` says that the request had arrived before the vote.
   case acceptsAfterVote(LogIndex, requestTerm: Term, isInterrupted: Bool)
   case removesEntry(LogPosition, leader: ServerID?)
   /// The entries that replace this one are those of `leader`, who led a term that the server had left.
-  case followsEarlierLeader(LogPosition, leader: ServerID, led: Term)
+  ///
+  /// `mayHaveSentLater` says that it had reached the server's term by then, and so may have sent them in that term.
+  case followsEarlierLeader(LogPosition, leader: ServerID, led: Term, mayHaveSentLater: Bool)
   case forgetsEntry(LogPosition)
   /// No line shows how an acknowledged entry was lost, or that it was ever stored.
   case lacksEntry(LogIndex)
@@ -66,6 +77,8 @@ package enum RuleFault: Hashable, Sendable {
   // The six rules assume fixed voters and uninterrupted steps.
   /// Each list is a quorum of its configuration.
   case disjointQuorums(ConfigurationID, [ServerID], ConfigurationID, [ServerID])
+  /// A server wins under a configuration, although its log has the entries of two later ones.
+  case leadsWithOutdatedVoters(ConfigurationID, later: ConfigurationID)
   case commitsOutOfOrder(LogIndex, after: LogIndex)
   case appendsAfterSteppingDown(led: Term)
 
@@ -85,7 +98,7 @@ package enum RuleFault: Hashable, Sendable {
     switch self {
     case .lowersTerm, .forgetsVote, .votesTwice: 1
     case .votesForStaleLog, .winsWithStaleLog: 2
-    case .fewVotes, .followerLeads, .keepsOffice, .disjointQuorums: 3
+    case .fewVotes, .followerLeads, .keepsOffice, .disjointQuorums, .leadsWithOutdatedVoters: 3
     case .removesAsLeader, .createsInOtherTerm, .keepsConflict, .storesForeignEntry, .storesOtherCommand,
       .acceptsAfterVote, .removesEntry, .followsEarlierLeader, .forgetsEntry, .lacksEntry,
       .appendsAfterSteppingDown:
@@ -111,7 +124,8 @@ package enum RuleFault: Hashable, Sendable {
     case .createsInOtherTerm: .entryOfCurrentTerm
     case .keepsConflict: .acceptNeedsPrevious
     case .storesForeignEntry(_, let leader): leader == nil ? .onlyLeaderAppends : .entriesWereSent
-    case .storesOtherCommand: .logAfterAccept
+    case .storesOtherCommand(_, _, let movesSnapshot):
+      movesSnapshot ? .installKeepsWhatFollows : .logAfterAccept
     case .acceptsAfterVote, .followsEarlierLeader: .staleRequestIsRejected
     case .removesEntry: .truncateOnlyOnConflict
     case .forgetsEntry: .restartKeepsLog
@@ -120,6 +134,7 @@ package enum RuleFault: Hashable, Sendable {
     case .commitsOldTerm: .commitNeedsCurrentTerm
     case .fewCopies, .countsLaterTerm: .commitNeedsQuorum
     case .disjointQuorums: .changeIsOneStep
+    case .leadsWithOutdatedVoters: .configurationIsLatest
     case .commitsOutOfOrder, .lowersCommit: .commitDoesNotFall
     case .lowersApplied, .appliesAgain: .appliedInOrder
     case .appendsAfterSteppingDown: .onlyLeaderAppends
@@ -129,6 +144,22 @@ package enum RuleFault: Hashable, Sendable {
     case .acknowledgesUnheld: .acknowledgesOnlyVerified
     case .acceptsFromOldLeader: .staleRequestIsRejected
     case .changesMembers(_, let fault): fault.rule
+    }
+  }
+
+  /// The property that repeats its rule.
+  var property: PropertyKind? {
+    switch self {
+    case .lowersTerm: .termMonotonic
+    case .forgetsVote: .voteDurable
+    case .votesTwice: .oneVotePerTerm
+    case .votesForStaleLog: .voteUpToDate
+    case .fewVotes: .leaderHasQuorum
+    case .lowersCommit: .commitMonotonic
+    case .lowersApplied: .applyInOrder
+    case .commitsOldTerm: .commitCurrentTerm
+    case .fewCopies: .commitQuorum
+    default: nil
     }
   }
 
@@ -148,6 +179,15 @@ package enum RuleFault: Hashable, Sendable {
       .fewCopies,
       .countsLaterTerm, .followerLeads, .lowersCommit, .lowersApplied:
       true
+    default: false
+    }
+  }
+
+  /// Whether the lines fit a fault of another server as well.
+  package var hasAlternative: Bool {
+    switch self {
+    case .followsEarlierLeader(_, _, _, let mayHaveSentLater): mayHaveSentLater
+    case .fewVotes(let tally): !tally.forgetful.isEmpty
     default: false
     }
   }

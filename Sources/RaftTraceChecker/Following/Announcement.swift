@@ -1,8 +1,8 @@
 /// A finding that is reported while the input is still growing.
 package indirect enum Announcement: Sendable {
   case violation(Finding)
-  /// A violation unless later lines excuse it.
-  case suspicion(Finding, PossibleExcuse)
+  /// A violation unless later lines take back this premise.
+  case suspicion(Finding, Needs)
   /// An earlier suspicion that is now proven.
   case confirmation(Finding)
 

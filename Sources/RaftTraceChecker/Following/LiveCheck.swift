@@ -63,14 +63,13 @@ package struct LiveCheck {
     -> Output
   {
     hasNewEvents = false
-    symbols.run.isGrowing = true
-    defer { symbols.run.isGrowing = false }
     return symbols.withProvisionalUnions {
       var copy = pass
+      copy.checker.consider(items: [.declaration(denied: .lastLines)])
       copy.consider(restOf: stage)
       copy.checker.doubts = input.doubts
       let result = copy.finish(input)
-      let news = news(in: result, excuses: copy.excuses, now: now)
+      let news = news(in: result, now: now)
       if !news.isEmpty { input.locateRotatedFiles() }
       return render(news, result)
     }
@@ -84,13 +83,14 @@ package struct LiveCheck {
     pass.consider(restOf: stage)
     pass.checker.doubts = input.doubts
     let result = pass.finish(input)
-    return (news(in: result, excuses: [:], now: nil), result)
+    return (news(in: result, now: nil), result)
   }
 
-  private mutating func news(in result: CheckResult, excuses: [Finding: PossibleExcuse], now: Duration?)
+  /// - Parameter now: nil once no further line can arrive.
+  private mutating func news(in result: CheckResult, now: Duration?)
     -> [Announcement]
   {
-    var news = violations.news(in: result.report, excuses: excuses)
+    var news = violations.news(in: result.report, isFinal: now == nil)
     news += history.news(in: result.diagnosis.statistics, now: now)
     news += warnings.news(in: result.diagnosis.warnings.filter { !($0.facts[0] is Incident) }, now: now)
     return news + states.news(in: result.course, now: now)

@@ -15,9 +15,9 @@ struct ViolationAnnouncer {
 
   /// Compares a report of the lines so far with the earlier announcements, and returns what has changed.
   ///
-  /// A violation with an excuse is only suspected. It is confirmed when the excuse disappears, and withdrawn when the
-  /// report no longer has it.
-  mutating func news(in report: CheckReport, excuses: [Finding: PossibleExcuse]) -> [Announcement] {
+  /// A violation is only suspected while a further line can take back one of its premises. It is confirmed when it no longer has that
+  /// premise, and withdrawn when the report no longer has it.
+  mutating func news(in report: CheckReport, isFinal: Bool) -> [Announcement] {
     var news: [Announcement] = report.ownRefutations.filter { !refutedLines.contains($0.position) }.map {
       .violation($0)
     }
@@ -25,14 +25,14 @@ struct ViolationAnnouncer {
     let partners = partners(of: report.violations)
     let missing = announced.indices.filter { !partners.contains($0) }
     for (violation, partner) in zip(report.violations, partners) {
-      let excuse = excuses[violation]
+      let premise = isFinal ? nil : violation.premises.firstRevocable
       let wasProven = partner.map { announced[$0].isProven }
       if wasProven == nil {
-        news.append(excuse.map { .suspicion(violation, $0) } ?? .violation(violation))
-      } else if wasProven == false, excuse == nil {
+        news.append(premise.map { .suspicion(violation, $0) } ?? .violation(violation))
+      } else if wasProven == false, premise == nil {
         news.append(.confirmation(violation))
       }
-      let entry = Announced(violation: violation, isProven: wasProven == true || excuse == nil)
+      let entry = Announced(violation: violation, isProven: wasProven == true || premise == nil)
       if let partner { announced[partner] = entry } else { announced.append(entry) }
     }
     let full = Self.fullLists(of: report)

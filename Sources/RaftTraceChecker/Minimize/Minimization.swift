@@ -73,6 +73,8 @@ public struct Minimization {
   package var conditionStepCount = 0
   /// The result as a model's states; nil for other inputs.
   @Indirect package var counterexample: Counterexample?
+  /// The behaviors of the trace that was minimized.
+  package var originalBehaviors: [GroupID: CheckedBehavior] = [:]
   /// The states that an excerpt keeps for its check, although the failure does not depend on their steps.
   package var contextStates: Set<Int> = []
   /// The wrong step with the values of the original trace; nil unless that is an implementation's.

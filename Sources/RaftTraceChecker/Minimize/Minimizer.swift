@@ -34,7 +34,7 @@ public struct Minimizer {
     var isStopped = false
   }
 
-  let trace: RecordedTrace
+  var trace: RecordedTrace
   let symbols: TraceSymbols
   private(set) var target: ViolationTarget
   private let report: CheckReport?
@@ -76,6 +76,10 @@ public struct Minimizer {
     let report = report ?? trace.check(symbols: symbols)
     guard var minimization = search(report, progress) else { return nil }
     minimization.failingCase = trace.failingCase(of: target, in: report, symbols)
+    minimization.originalBehaviors = trace.recording.behaviors
+    if minimization.result.recording.kind == nil {
+      minimization.result.recording.add(trace.recording.inherited)
+    }
     return minimization
   }
 
@@ -95,9 +99,11 @@ public struct Minimizer {
       return approach == .rerun ? nil : history.run(report, progress: progress) ?? untouched(report, 0)
     }
     // The states belong to the whole trace, and must not decide the check of a part.
-    let behaviors = symbols.run.behaviors
-    symbols.run.behaviors = [:]
-    defer { symbols.run.behaviors = behaviors }
+    guard trace.recording.behaviors.isEmpty else {
+      var ofLines = self
+      ofLines.trace.recording.behaviors = [:]
+      return ofLines.searchLines(report, progress)
+    }
     if let minimization = withinGroup(report, progress) ?? inOrder(progress) { return minimization }
     var effort = Effort()
     var excerpt = excerpt(report, &effort, progress)

@@ -10,12 +10,14 @@ extension RecordedTrace {
   public static func read(_ input: inout TraceInput) -> (whole: RecordedTrace, completePrefix: RecordedTrace?)
   {
     var whole = RecordedTrace()
+    whole.acceptance.trustsGuess = input.trustsGuess
     var prefix = RecordedTrace?.none
     // The sources that have events, numbered in the order of their first appearance.
     var numbers: [Int: Int] = [:]
     input.forEachBatch { events, batch in
-      for source in (events.isEmpty ? [] : [batch.source]) + batch.notes.map(\.source)
-      where numbers[source] == nil {
+      var interrupted: [Int] = []
+      for case .gap(let source, _) in batch.items { interrupted.append(source) }
+      for source in (events.isEmpty ? [] : [batch.source]) + interrupted where numbers[source] == nil {
         numbers[source] = whole.dialects.count
         whole.dialects.append(batch.dialect)
       }
@@ -27,20 +29,23 @@ extension RecordedTrace {
         whole.lines += events.map { Line($0, input: number) }
       }
       whole.doubts.add(batch.doubts)
-      for case (let source, .gap) in batch.notes {
+      whole.recording.add(batch.items)
+      for source in interrupted {
         if let number = numbers[source] { whole.gaps.append((before: whole.lines.count, input: number)) }
       }
     }
     prefix?.doubts = whole.doubts
+    prefix?.recording = whole.recording
     return (whole, prefix)
   }
 
-  /// Writes the events with their sources and gaps.
+  /// Writes the events with their premises, sources and gaps.
   public func write(to writer: inout NativeTraceWriter) {
+    writer.write(items: premises)
     var gaps = gaps[...]
     for place in 0...lines.count {
       while gaps.first?.before == place {
-        writer.write(.gap(location: nil), ofSource: gaps.removeFirst().input)
+        writer.write(items: [.gap(source: gaps.removeFirst().input, location: nil)])
       }
       guard place < lines.count else { break }
       let line = lines[place]

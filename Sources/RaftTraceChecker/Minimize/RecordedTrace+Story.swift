@@ -35,12 +35,14 @@ extension RecordedTrace {
     if let leading = leadingStory(thatExplains: story, in: report, symbols) { story = leading }
     guard story.subject.property?.isAboutClients != true, let step = story.wrongStep else { return nil }
     // In a cluster, lost state is an operator's doing or a disk's.
-    if case .lostState = story.cause, dialects.contains(where: \.isFromDeployedSystem) { return nil }
+    if case .lostState = story.cause, dialects.contains(where: { $0.needs.denies(.oneCluster) }) {
+      return nil
+    }
     let model = Counterexample(self, report: report, symbols: symbols)
-    if let model, model.wrongLine != step.position { return nil }
+    if let model, model.fault.step.position != step.position { return nil }
     let events = lines.map(\.event)
     let modelEvents = model.map { model in
-      model.behavior.states.filter { $0.number <= model.wrongStep.state }.flatMap(\.events)
+      model.behavior.states.filter { $0.number <= model.wrongState }.flatMap(\.events)
     }
     let record = StepRecord(
       of: story, events: events, states: states(report, symbols),
@@ -66,6 +68,8 @@ extension RecordedTrace {
 
   private func statistics(_ symbols: TraceSymbols) -> StatisticsReport {
     var collector = StatisticsCollector(symbols: symbols)
+    collector.consider(items: recording.inherited + [.note(.lifetimes(recording.lifetimes))])
+    collector.test = recording.test
     for line in lines { collector.consider(line.event, dialect: dialects[line.input]) }
     return collector.finish()
   }

@@ -25,13 +25,30 @@ public struct RecordedTrace {
   public var isMinimized = false
   /// The doubts that arose during reading, which limit what a check of the whole trace may conclude.
   var doubts = InputDoubts()
+  /// What the input declares, and what its readers have noted; it holds for each part of the trace too.
+  package var recording = Recording()
+  /// What each check of the trace, or of a part of it, accepts.
+  package var acceptance = Acceptance()
 
   public init(dialects: [SourceDialect] = []) { self.dialects = dialects }
+
+  /// The items that a written trace needs, so that its check has the same premises.
+  package var premises: [TraceItem] { recording.premises(of: Set(lines.lazy.map(\.event.group))) }
+
+  /// A trace without lines that is checked under the same premises.
+  func emptied(dialects: [SourceDialect]) -> RecordedTrace {
+    var result = RecordedTrace(dialects: dialects)
+    result.recording = recording
+    result.acceptance = acceptance
+    return result
+  }
 
   /// The check of the whole trace.
   public func check(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) -> CheckReport
   {
-    var checker = EventChecker(symbols: symbols, layers: layers)
+    var checker = TraceChecker(
+      symbols: symbols, layers: layers, catalogue: PropertyKind.all, accepting: acceptance, knowing: recording
+    )
     checker.doubts = doubts
     for gap in feed(&checker) {
       checker.noteGap(dialect: dialects[gap.input], input: gap.input)
@@ -40,11 +57,13 @@ public struct RecordedTrace {
   }
 
   func supports(in group: GroupID, _ symbols: TraceSymbols) -> StepSupports {
-    EventChecker.supports(in: group, symbols: symbols) { _ = feed(&$0) }
+    var checker = TraceChecker(
+      symbols: symbols, layers: [], catalogue: [], accepting: acceptance, knowing: recording)
+    return checker.supports(in: group) { _ = feed(&$0) }
   }
 
   /// Passes lines to a checker, each after the gaps that precede it, and returns the remaining gaps.
-  private func feed(_ checker: inout EventChecker) -> ArraySlice<(before: Int, input: Int)> {
+  private func feed(_ checker: inout TraceChecker) -> ArraySlice<(before: Int, input: Int)> {
     var gaps = gaps[...]
     for place in lines.indices {
       while let gap = gaps.first, gap.before <= place {

@@ -11,141 +11,51 @@
 ///   rejected if no line is missing, and otherwise only listed as unexplained.
 ///
 /// A `settle` method checks a value that a line shows and then stores it.
-final class EventRules: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let adoptions: Adoptions
-  private let applying: Applying
-  private let candidacies: Candidacies
-  private let commitIndex: CommitIndex
-  private let corrections: Corrections
-  private let earlierEffects: EarlierEffects
-  private let electionRestriction: ElectionRestriction
-  private let elections: Elections
-  private let falseMatches: FalseMatches
-  private let givenVotes: GivenVotes
-  private let handovers: Handovers
-  private let logChanges: LogChanges
-  private let logEnds: LogEnds
-  private let membershipChanges: MembershipChanges
-  private let membershipInUse: MembershipInUse
-  private let messageStep: MessageRules
-  private let misleadingFields: MisleadingFields
-  private let offers: Offers
-  private let progress: Progress
-  private let promisedEntries: PromisedEntries
-  private let promisedVotes: PromisedVotes
-  private let reads: Reads
-  private let recordingLimits: RecordingLimits
-  private let recoveredState: RecoveredState
-  private let restarts: Restarts
-  private let roles: Roles
-  private let shownLogs: ShownLogs
-  private let shownVotes: ShownVotes
-  private let snapshots: Snapshots
-  private let storing: Storing
-  private let summarizedSteps: SummarizedSteps
-  private let terms: Terms
-  private let transitions: Transitions
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var ownSnapshots: ProcessSnapshots
-  @Writable private var implied: TrackedState
-  @Writable private var campaigns: RecentCampaigns
-  @Writable private var previousStep: PreviousStep
-  @Writable @Indirect private var previousState: Cited<Observation>?
-  @Writable private var handling: Handling
-  @Writable @Indirect private var inputs: RecentInputs
-  @Writable private var quorumRecord: QuorumRecord
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    adoptions = wiring.adoptions
-    applying = wiring.applying
-    candidacies = wiring.candidacies
-    commitIndex = wiring.commitIndex
-    corrections = wiring.corrections
-    earlierEffects = wiring.earlierEffects
-    electionRestriction = wiring.electionRestriction
-    elections = wiring.elections
-    falseMatches = wiring.falseMatches
-    givenVotes = wiring.givenVotes
-    handovers = wiring.handovers
-    logChanges = wiring.logChanges
-    logEnds = wiring.logEnds
-    membershipChanges = wiring.membershipChanges
-    membershipInUse = wiring.membershipInUse
-    messageStep = wiring.messageStep
-    misleadingFields = wiring.misleadingFields
-    offers = wiring.offers
-    progress = wiring.progress
-    promisedEntries = wiring.promisedEntries
-    promisedVotes = wiring.promisedVotes
-    reads = wiring.reads
-    recordingLimits = wiring.recordingLimits
-    recoveredState = wiring.recoveredState
-    restarts = wiring.restarts
-    roles = wiring.roles
-    shownLogs = wiring.shownLogs
-    shownVotes = wiring.shownVotes
-    snapshots = wiring.snapshots
-    storing = wiring.storing
-    summarizedSteps = wiring.summarizedSteps
-    terms = wiring.terms
-    transitions = wiring.transitions
-    _recording = ReadOnly(wiring.state.server.recording)
-    _ownSnapshots = ReadOnly(wiring.state.process.ownSnapshots)
-    _implied = Writable(wiring.state.implied)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _previousStep = Writable(wiring.state.process.previousStep)
-    _previousState = Writable(wiring.state.process.previousState)
-    _handling = Writable(wiring.state.process.handling)
-    _inputs = Writable(wiring.state.process.inputs)
-    _quorumRecord = Writable(wiring.state.quorumRecord)
-  }
+struct EventRules: StepReader {
+  let step: ReplayedStep
 
   /// - Returns: what the properties must see, if that differs from the line.
   func run() -> EventKind? {
     if case .reported(let report) = event.kind {
       quorumRecord.consider(diagnostic: event)
-      if state.isEmpty { return shownVotes.provenVote(in: report) }
+      if state.isEmpty { return ShownVotes(step: step).provenVote(in: report) }
     }
-    recordingLimits.followRecording()
-    guard let kind = corrections.correctedMessage() else {
+    RecordingLimits(step: step).followRecording()
+    guard let kind = Corrections(step: step).correctedMessage() else {
       judge()
-      return misleadingFields.withoutMisleadingFields(event.kind)
+      return MisleadingFields(step: step).withoutMisleadingFields(event.kind)
     }
-    current.correct(to: kind)
+    step.correct(to: kind)
     judge()
-    return misleadingFields.withoutMisleadingFields(kind) ?? kind
+    return MisleadingFields(step: step).withoutMisleadingFields(kind) ?? kind
   }
 
   /// Takes in a summary, whose state is not judged.
   func resume(after removed: RemovedSteps) {
     let earlier = recorder.findings
-    summarizedSteps.allow(for: removed)
+    SummarizedSteps(step: step).allow(for: removed)
     _ = run()
     recorder.findings = earlier
   }
 
   /// Takes in an event that only gives the term of a vote that an earlier line has shown.
   func runOnEarlierVote() {
-    givenVotes.followVotes()
-    electionRestriction.compareLogsAtVote()
+    GivenVotes(step: step).followVotes()
+    ElectionRestriction(step: step).compareLogsAtVote()
   }
 
   private func judge() {
-    membershipInUse.followLogChange()
-    if event.name != .configurationProposed { membershipChanges.followMembership() }
-    givenVotes.followShownVote()
-    recoveredState.checkRecovery()
-    if showsEarlierState { givenVotes.checkVoteIsRemembered() }
-    if event.isStart { restarts.restart() }
+    MembershipInUse(step: step).followLogChange()
+    if event.name != .configurationProposed { MembershipChanges(step: step).followMembership() }
+    GivenVotes(step: step).followShownVote()
+    RecoveredState(step: step).checkRecovery()
+    if showsEarlierState { GivenVotes(step: step).checkVoteIsRemembered() }
+    if event.isStart { Restarts(step: step).restart() }
     implied.logged.formUnion(event.alwaysLogs)
-    if !ownSnapshots.received.isEmpty { snapshots.resumeSnapshot() }
-    if event.name == .stop || event.name == .crash { adoptions.withdrawAdoption() }
+    if !process.ownSnapshots.received.isEmpty { Snapshots(step: step).resumeSnapshot() }
+    if event.name == .stop || event.name == .crash { Adoptions(step: step).withdrawAdoption() }
 
-    let isOutdated = adoptions.showsOutdatedState
+    let isOutdated = Adoptions(step: step).showsOutdatedState
     if isOutdated || event.isStart {
       carryOut()
       checkStateAgainstMessages()
@@ -154,27 +64,27 @@ final class EventRules: EventReader {
     } else {
       settleThenCarryOut()
     }
-    commitIndex.checkShownCommit()
-    applying.checkAppliedWithinCommit()
-    reads.followReads()
-    handovers.followTransfer()
-    givenVotes.followVotes()
-    electionRestriction.compareLogsAtVote()
-    candidacies.checkCandidate()
-    commitIndex.followChanges()
-    falseMatches.followMatches()
-    storing.noteStored()
+    CommitIndex(step: step).checkShownCommit()
+    Applying(step: step).checkAppliedWithinCommit()
+    Reads(step: step).followReads()
+    Handovers(step: step).followTransfer()
+    GivenVotes(step: step).followVotes()
+    ElectionRestriction(step: step).compareLogsAtVote()
+    Candidacies(step: step).checkCandidate()
+    CommitIndex(step: step).followChanges()
+    FalseMatches(step: step).followMatches()
+    Storing(step: step).noteStored()
     if isComplete, !isOutdated { end() }
   }
 
   private func settleThenCarryOut() {
     let isEnd = event.name == .stop || event.name == .crash
-    if event.isReceipt || !adoptions.precedesAdoption, !isEnd || !state.isEmpty {
+    if event.isReceipt || !Adoptions(step: step).precedesAdoption, !isEnd || !state.isEmpty {
       settleTermAndRole()
       settleRest()
     }
     checkStateAgainstMessages()
-    if isComplete { earlierEffects.allowForEarlierEffects() }
+    if isComplete { EarlierEffects(step: step).allowForEarlierEffects() }
     carryOut()
   }
 
@@ -194,37 +104,38 @@ final class EventRules: EventReader {
   /// Applies the effect of an event itself, apart from its observation.
   private func carryOut() {
     switch event.kind {
-    case .messageReceived(let message): messageStep.receive(message)
-    case .messageSent(let message): messageStep.send(message)
-    case .roleChanged(let role): roles.announce(role)
-    case .campaignStarted: roles.timeOut()
-    case .voteDecided(let vote): shownVotes.decide(vote)
-    case .leaderObserved(let leader): roles.followLeader(leader)
-    case .entriesAppended(let batch): logChanges.append(batch)
-    case .logTruncated(let index): logChanges.truncate(from: index)
-    case .snapshotInstalled(let snapshot): snapshots.install(snapshot)
-    case .snapshotTaken(let snapshot): snapshots.take(snapshot)
-    case .configurationProposed: membershipChanges.followMembership()
-    case .configurationInUse(let change): transitions.use(change.configuration)
-    case .applied(let entry): applying.apply(entry)
+    case .messageReceived(let message): MessageRules(step: step).receive(message)
+    case .messageSent(let message): MessageRules(step: step).send(message)
+    case .roleChanged(let role): Roles(step: step).announce(role)
+    case .campaignStarted: Roles(step: step).timeOut()
+    case .voteDecided(let vote): ShownVotes(step: step).decide(vote)
+    case .leaderObserved(let leader): Roles(step: step).followLeader(leader)
+    case .entriesAppended(let batch): LogChanges(step: step).append(batch)
+    case .logTruncated(let index): LogChanges(step: step).truncate(from: index)
+    case .snapshotInstalled(let snapshot): Snapshots(step: step).install(snapshot)
+    case .snapshotTaken(let snapshot): Snapshots(step: step).take(snapshot)
+    case .configurationProposed: MembershipChanges(step: step).followMembership()
+    case .configurationInUse(let change): Transitions(step: step).use(change.configuration)
+    case .applied(let entry): Applying(step: step).apply(entry)
     case .committed(let commit):
-      if followsEachStep, !isAfter { commitIndex.settleCommit(commit.index, isAdvance: true) }
+      if followsEachStep, !isAfter { CommitIndex(step: step).settleCommit(commit.index, isAdvance: true) }
     default: break
     }
   }
 
   private func settleTermAndRole() {
-    terms.settleTerm()
-    roles.settleRole()
+    Terms(step: step).settleTerm()
+    Roles(step: step).settleRole()
   }
 
   private func settleRest() {
-    shownVotes.settleVote()
-    if followsEachStep { logEnds.settleLog() }
-    membershipInUse.settleConfiguration()
+    ShownVotes(step: step).settleVote()
+    if followsEachStep { LogEnds(step: step).settleLog() }
+    MembershipInUse(step: step).settleConfiguration()
     guard followsEachStep else { return }
-    commitIndex.settleCommit(event.commitInShownTerm, isAdvance: isAfter && event.name == .committed)
-    applying.settleApplied()
+    CommitIndex(step: step).settleCommit(
+      event.commitInShownTerm, isAdvance: isAfter && event.name == .committed)
+    Applying(step: step).settleApplied()
   }
 
   /// Compares the state on a line with the bounds that the server's messages give.
@@ -233,30 +144,36 @@ final class EventRules: EventReader {
     // A step that writes entries again passes through a shorter log.
     let hasWholeLog =
       !event.isStart && event.name != .logTruncated && event.name != .entriesAppended
-    defer { if hasWholeLog, keepsPromises { promisedEntries.checkPromisedEntry() } }
-    guard recording.hasEveryMessage else { return }
-    guard let term = state.currentTerm.value else { return commitIndex.checkCommitOfUnknownTerm() }
-    inputs.show(term)
+    defer { if hasWholeLog, keepsPromises { PromisedEntries(step: step).checkPromisedEntry() } }
+    guard lasting.recording.hasEveryMessage else { return }
+    guard let term = state.currentTerm.value else {
+      return CommitIndex(step: step).checkCommitOfUnknownTerm()
+    }
+    process.inputs.show(term)
     let precedesElections = term == .zero || event.isStart && term == Term(1)
-    if recording.restart == nil, precedesElections { offers.noteFounding(state.lastLog.value) }
+    if lasting.recording.restart == nil, precedesElections {
+      Offers(step: step).noteFounding(state.lastLog.value)
+    }
     if !event.isStart {
       if !isComplete { recorder.findings.result.showsStates = true }
-      if event.shownRole == .leader, let k = campaigns.findOrAdd(term) { elections.lead(k, .leads(term)) }
-      membershipChanges.checkShownMembership(term)
-      handovers.checkRoleOfNonVoter(term)
-      shownLogs.checkShownLog(term)
-      promisedVotes.checkShownVote(term)
-      if let commit = event.commitInShownTerm { commitIndex.checkCause(ofCommit: commit, term) }
+      if event.shownRole == .leader, let k = lasting.campaigns.findOrAdd(term) {
+        Elections(step: step).lead(k, .leads(term))
+      }
+      MembershipChanges(step: step).checkShownMembership(term)
+      Handovers(step: step).checkRoleOfNonVoter(term)
+      ShownLogs(step: step).checkShownLog(term)
+      PromisedVotes(step: step).checkShownVote(term)
+      if let commit = event.commitInShownTerm { CommitIndex(step: step).checkCause(ofCommit: commit, term) }
     }
-    snapshots.checkShownSnapshot(term)
-    previousState = Cited(state, by: event)
+    Snapshots(step: step).checkShownSnapshot(term)
+    process.previousState = Cited(state, by: event)
   }
 
   private func end() {
-    membershipInUse.followConfiguration()
-    progress.followVolatileState()
-    previousStep.position = event.position
-    if !event.isBackground { handling.causeIsFresh = event.isReceipt }
-    previousStep.isUpToDate = event.isReceipt || isAfter
+    MembershipInUse(step: step).followConfiguration()
+    Progress(step: step).followVolatileState()
+    process.previousStep.position = event.position
+    if !event.isBackground { process.handling.causeIsFresh = event.isReceipt }
+    process.previousStep.isUpToDate = event.isReceipt || isAfter
   }
 }

@@ -1,7 +1,7 @@
 // The replay takes events and checks each against Raft's rules. It hands on a `ReplayResult`, with a
 // `Finding` for a step that is proven unsafe and a `ReplayDeviation` for one that is not. Start with
-// `EventRules`, which says which rules run for an event, and `Rule`, which names the file of each rule. The
-// stored properties of a rule list the parts of the folder State that it reads and changes.
+// `EventRules`, which says which rules run for an event, and `Rule`, which names the file of each rule.
+// `StepReader` lists what a rule can read, and the folder State has what the rules remember.
 
 /// Replays a trace against Raft's rules, server by server and line by line.
 ///
@@ -9,34 +9,12 @@
 /// separately, and an unknown value may be anything. A line is rejected if no step explains it for any unknown values. The order
 /// of different servers' lines is used only if the source declares it causal.
 package struct Replay {
-  /// What belongs to no single group.
-  struct Shared {
-    var findings = ReplayFindings()
-    var quorums: QuorumRecord
-    var outdatedTerms = OutdatedTerms()
-    var repeatedCampaigns = RepeatedCampaigns()
-    var sent = SentMessages()
-    /// Whether the lines name their process, so that those of a killed one are already left out.
-    var namesProcesses = false
-    var lineCount = 0
-  }
-
-  /// The rules, and the cells in which they find the state; it holds nothing between two events.
-  private final class Engine {
-    let state: LentState
-    let step: EventRules
-
-    init(symbols: TraceSymbols) {
-      state = LentState(symbols: symbols)
-      step = EventRules(Wiring(state))
-    }
-  }
-
   let symbols: TraceSymbols
-  private(set) var shared: Shared
-  private(set) var servers = ReplayedServers()
-  private(set) var groups: [ReplayedGroup] = []
-  private var engine: Engine
+  /// Holds all that the rules remember; copies of the replay share it until one of them goes on.
+  private var step: ReplayedStep
+  /// Whether the lines name their process, so that those of a killed one are already left out.
+  private var namesProcesses = false
+  private var lineCount = 0
   /// By input.
   private var kinds: [Int: ShownKinds] = [:]
   private var latestKinds = ShownKinds()
@@ -47,24 +25,38 @@ package struct Replay {
 
   package init(symbols: TraceSymbols) {
     self.symbols = symbols
-    engine = Engine(symbols: symbols)
-    shared = Shared(quorums: QuorumRecord(symbols: symbols))
+    step = ReplayedStep(of: ReplayMemory(quorums: QuorumRecord(symbols: symbols)), symbols: symbols)
   }
 
-  package var outdatedTerms: OutdatedTerms { shared.outdatedTerms }
+  /// Only to be read.
+  var run: ReplayMemory { step.run }
+
+  private mutating func ownRun() -> ReplayMemory {
+    if !isKnownUniquelyReferenced(&step) { step = ReplayedStep(of: run.copy(), symbols: symbols) }
+    return run
+  }
+
+  /// What a correct server would have after its lines so far.
+  package func implied(in slot: Int) -> TrackedState { run.servers[slot].implied }
+
+  package var outdatedTerms: OutdatedTerms { run.outdatedTerms }
 
   /// Whether the membership of a group seems to change without a line.
   package func hasUnrecordedChange(in group: GroupID) -> Bool {
-    shared.quorums[group].unrecordedChange != nil
+    run.quorums[group].unrecordedChange != nil
   }
 
-  package mutating func note(namesProcesses: Bool) { shared.namesProcesses = namesProcesses }
+  package mutating func note(namesProcesses: Bool) { self.namesProcesses = namesProcesses }
+
+  mutating func declare(_ configurations: [GroupID: ConfigurationID]) {
+    ownRun().quorums.declared = configurations
+  }
 
   /// Takes in the next event of a server.
   ///
   /// - Parameters:
   ///   - slot: a dense number for the server's lines in one file.
-  ///   - carried: the server's state before the event, whose implied values are advanced.
+  ///   - carried: the server's state before the event; `inout` only spares a copy.
   ///   - isEarlierVote: whether the event only gives the term of a vote that an earlier line has shown.
   /// - Returns: what the properties must see, if that differs from the line.
   package mutating func consider(
@@ -72,71 +64,66 @@ package struct Replay {
     input: Int,
     isEarlierVote: Bool
   ) -> EventKind? {
+    let run = ownRun()
     if !isEarlierVote { count(event, dialect) }
     include(event, slot: slot, input: input)
     if dialect.isComplete { latestKinds.note(event.kind) }
-    if !dialect.isFromDeployedSystem, let step = shared.repeatedCampaigns.consider(event, slot: slot) {
-      shared.findings.deviations.add(step.nearMisses[0], at: event) { step }
+    if !dialect.needs.denies(.oneCluster), let repeated = run.repeatedCampaigns.consider(event, slot: slot) {
+      run.findings.deviations.add(repeated.nearMisses[0], at: event) { repeated }
     }
-    if !isKnownUniquelyReferenced(&engine) { engine = Engine(symbols: symbols) }
-    let state = engine.state
-    state.current.begin(
-      event, dialect: dialect, kinds: latestKinds, lineCount: shared.lineCount,
-      namesProcesses: shared.namesProcesses)
-    state.current.place(
-      slot: slot, input: input, after: servers.processes[slot].previousStep.position, prior: carried.implied)
-    carried.implied.isExact = dialect.isComplete
-
-    let group = Int(event.group.rawValue)
-    state.borrow(&servers, slot: slot, &carried)
-    state.exchange(&shared, &groups[group])
-    defer {
-      state.exchange(&shared, &groups[group])
-      state.giveBack(&servers, slot: slot, &carried)
-    }
+    step.begin(
+      event, dialect: dialect, kinds: latestKinds, lineCount: lineCount, namesProcesses: namesProcesses)
+    step.enter(slot: slot, input: input, from: &carried)
+    defer { step.leave(to: &carried) }
+    let rules = EventRules(step: step)
     if let removed = event.summarizes {
-      engine.step.resume(after: removed)
+      rules.resume(after: removed)
       return nil
     }
-    guard isEarlierVote else { return engine.step.run() }
-    engine.step.runOnEarlierVote()
+    guard isEarlierVote else { return rules.run() }
+    rules.runOnEarlierVote()
     return nil
   }
 
   /// Takes in a diagnostic that shows nothing about its server's state.
   package mutating func pass(diagnostic event: TraceEvent, dialect: SourceDialect) {
-    shared.quorums.consider(diagnostic: event)
+    ownRun().quorums.consider(diagnostic: event)
     if !dialect.isComplete { count(event, dialect) }
   }
 
   /// Takes in a restart that has no line.
-  package mutating func noteRestart(slot: Int, dialect: SourceDialect) {
-    guard servers.slots.contains(slot) else { return }
-    if !dialect.isComplete { servers.processes[slot].forgetSteps() }
-    if dialect.reusesIdentities { servers.lasting[slot].promises = Promises() }
-    servers.lasting[slot].promises.committed = nil
-    servers.processes[slot].comparedLogs = nil
+  package mutating func noteRestart(_ start: TraceEvent, slot: Int, dialect: SourceDialect) {
+    let run = ownRun()
+    guard run.servers.indices.contains(slot) else { return }
+    if !dialect.isComplete { run.forgetSteps(in: slot) }
+    if start.isUnseen || !dialect.isComplete { run.servers[slot].implied.forget() }
+    if dialect.reusesIdentities { run.servers[slot].promises = Promises() }
+    run.servers[slot].promises.committed = nil
+    run.processes[slot].comparedLogs = nil
   }
 
   /// Forgets what a server keeps only in memory, before a state that may be the first of another process.
   mutating func notePossibleRestart(slot: Int) {
-    guard servers.slots.contains(slot) else { return }
-    servers.processes[slot].forgetSteps()
-    servers.lasting[slot].promises.committed = nil
+    let run = ownRun()
+    guard run.servers.indices.contains(slot) else { return }
+    run.forgetSteps(in: slot)
+    run.servers[slot].implied.forget()
+    run.servers[slot].promises.committed = nil
   }
 
   /// Forgets all that missing lines may have changed in the servers of an input.
   package mutating func noteGap(input: Int) {
+    let run = ownRun()
     inputsWithGaps.insert(input)
-    shared.findings.noteGap(input: input)
-    for slot in servers.slots where servers.lasting[slot].recording.key?.input == input {
-      servers.noteGap(in: slot)
+    run.findings.noteGap(input: input)
+    for slot in run.servers.indices where run.servers[slot].recording.key?.input == input {
+      run.noteGap(in: slot)
     }
   }
 
   private mutating func count(_ event: TraceEvent, _ dialect: SourceDialect) {
-    shared.lineCount += 1
-    shared.findings.count(event, isComplete: dialect.isComplete)
+    lineCount += 1
+    run.findings.count(event, isComplete: dialect.isComplete)
     if !dialect.isOrdered || !dialect.isComplete { isInOrder = false }
   }
 
@@ -147,13 +134,12 @@ package struct Replay {
       isInOrder = false
     }
     latestInput = input
-    servers.extend(through: slot)
-    guard !servers.hasLines(in: slot) else { return }
     let group = Int(event.group.rawValue)
-    while groups.count <= group { groups.append(ReplayedGroup()) }
-    servers.lasting[slot].recording.key = HistoryKey(event, input: input)
-    if inputsWithGaps.contains(input) { servers.noteGap(in: slot) }
-    groups[group].record.slots[event.server, default: []].append(slot)
-    shared.quorums.include(slot: slot, group: group)
+    run.include(slot: slot, group: group)
+    guard run.servers[slot].recording.key == nil else { return }
+    run.servers[slot].recording.key = HistoryKey(event, input: input)
+    if inputsWithGaps.contains(input) { run.noteGap(in: slot) }
+    run.groups[group].record.slots[event.server, default: []].append(slot)
+    run.quorums.include(slot: slot, group: group)
   }
 }

@@ -12,6 +12,9 @@ public struct CheckReport: Sendable {
   public var serversInParts: [ServerID] = []
   /// The servers that shared a name with another, so that nothing is concluded from their lines.
   public var doubtfulServers: [ServerID] = []
+  /// What the input declares, and what its readers have noted.
+  @Indirect package var recording = Recording()
+  package internal(set) var acceptance = Acceptance()
   /// The restarts in a lower term that do not prove a violation.
   package var setbacks: [TermRegression] = []
   /// The suspected duplicate leaders of a term.
@@ -45,7 +48,7 @@ public struct CheckReport: Sendable {
   /// Why the verdict cannot be `conforms`, whatever the properties say.
   @Indirect package internal(set) var reservation: Reservation?
   /// The contradictions that were set aside.
-  package internal(set) var doubts: [Doubt] = []
+  package internal(set) var doubts: [Finding] = []
   /// The departures from Raft that the user has accepted, and the properties that only they violate.
   package internal(set) var allowed: [AllowedDeparture] = []
   var allowedProperties: Set<PropertyKind> = []
@@ -64,6 +67,10 @@ public struct CheckReport: Sendable {
   package internal(set) var mixedGroups: Set<GroupID> = []
   /// Empty if something is violated, and for server logs.
   package internal(set) var chapters: [GroupID: Chapters] = [:]
+  /// The groups in which steps are missing or stand still; no verdict depends on them.
+  package var progress: [GroupProgress] = []
+  /// Whether the run is a test's or a model's and got no statistics, so that its story cites the record of terms.
+  var isWithoutHistory = false
   /// The record of terms of each group in which the check has found something.
   var records: [GroupID: TermRecord] = [:]
   /// For each group with a violation, its wrong steps.
@@ -77,6 +84,8 @@ public struct CheckReport: Sendable {
   @Indirect var harmfulStep: Finding?
   /// Whether a commit was compared with the lines of another server.
   package internal(set) var comparesCommits = false
+  /// What became of the steps to which each part of the six rules applies.
+  var stepCounts: [RecordJudge.Aspect: StepFindings.Count] = [:]
   /// The first printed vote that counts as sent, although its server restarted before any line showed that.
   var voteAssumedSent: SourcePosition?
   /// The groups that violate safety, unless another order of the lines divides them into lifetimes differently.
@@ -86,7 +95,11 @@ public struct CheckReport: Sendable {
   /// Whether the input is a model's behavior, which conforms only if a property of Figure 3 could be checked.
   var isAboutStates = false
   /// The odd steps of each behavior that neither harm safety nor lead to its failure.
-  var oddSteps: [GroupID: [BehaviorStory.WrongStep]] = [:]
+  package internal(set) var oddSteps: [GroupID: [Finding]] = [:]
+  /// The step to which the ruling has traced the failure of each behavior.
+  var faults: [GroupID: Fault] = [:]
+  /// The behaviors with a step that departs from Raft's rules, even one that a variant allows.
+  package internal(set) var departingGroups: Set<GroupID> = []
   /// The configurations in a model's states.
   var configurations: [ConfigurationID: Configuration] = [:]
 
@@ -117,7 +130,7 @@ public struct CheckReport: Sendable {
     report.properties.removeAll { !kinds.contains($0.kind) }
     report.violations.removeAll { $0.property.map(kinds.contains) == false }
     report.isRestricted = true
-    report.doubts.removeAll { $0.property.map(kinds.contains) == false }
+    report.doubts.removeAll { $0.threatenedProperty.map(kinds.contains) == false }
     report.decide()
     if !kinds.contains(.electionSafety) { report.rivals = [] }
     if !kinds.contains(.leaderCompleteness) { report.possibleLosses = [] }
@@ -134,17 +147,17 @@ public struct CheckReport: Sendable {
   }
 
   /// The first doubt that rules out the verdict `conforms`.
-  package var decisiveDoubt: Doubt? { doubts.first(where: \.withholdsVerdict) }
+  package var decisiveDoubt: Finding? { doubts.first(where: \.withholdsVerdict) }
 
   /// The doubt about damage, or else the first.
-  package var gravestDoubt: Doubt? {
-    doubts.first { $0.withholdsVerdict && $0.suspicion == nil } ?? doubts.first
+  package var gravestDoubt: Finding? {
+    doubts.first { $0.withholdsVerdict && $0.recorded == nil } ?? doubts.first
   }
 
   /// The step that makes the check inconclusive, if nothing else does.
-  package var suspicion: SuspectedStep? {
+  package var suspicion: Finding? {
     let isOnlyReason = verdict == .inconclusive && reservation == nil && (!isGuess || guess == .trusted)
-    return isOnlyReason ? decisiveDoubt?.suspicion : nil
+    return isOnlyReason && decisiveDoubt?.recorded != nil ? decisiveDoubt : nil
   }
 
   /// Derives the verdict from the results; nothing else assigns it.

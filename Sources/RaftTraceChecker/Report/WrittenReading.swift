@@ -6,8 +6,7 @@ package struct WrittenReading: Sendable {
   package var omission: UnusedEvidence?
   /// After an omission, the properties that are violated only if no line is missing.
   package var dependentProperties: Set<PropertyKind> = []
-  /// The violations whose proofs assume that no line is missing.
-  var dependentViolations: Set<Finding> = []
+
   /// The first violation that was set aside, and that no omitted line is shown to explain.
   var openViolation: Finding?
   /// Those of the groups that record appends.
@@ -27,7 +26,7 @@ package struct WrittenReading: Sendable {
 
   /// Whether the log of a source's server changes only at its lines.
   package func carriesLogs(of group: GroupID, _ dialect: SourceDialect) -> Bool {
-    habits[group] != nil && (dialect.isComplete || dialect.isReadAsWritten && !omitsByHabit(in: group))
+    habits[group] != nil && dialect.needs[.everyChange] >= (omitsByHabit(in: group) ? .granted : .suggested)
   }
 
   /// Whether no log of some group was followed from line to line.
@@ -39,18 +38,18 @@ package struct WrittenReading: Sendable {
     habits[violation.group]?.omissions.putInDoubt(violation.witnesses) == true
   }
 
-  /// Nil if an omission explains the step.
-  func doubt(about doubted: DoubtedStep) -> Doubt? {
-    let step = doubted.step
-    let own = habits[step.group] ?? RecordingHabits()
-    switch doubted.reason {
-    case .unrecordedChange where own.omissions.putInDoubt(step.witnesses): return nil
+  /// A doubt of the replay in the light of the omissions; nil if one explains it.
+  func weighing(_ doubt: Finding) -> Finding? {
+    let own = habits[doubt.group] ?? RecordingHabits()
+    var weighed = doubt
+    switch doubt.needs {
+    case .everyChange where own.omissions.putInDoubt(doubt.witnesses): return nil
     // A snapshot without a line explains a skipped command.
-    case .unrecordedApply:
-      return Doubt(doubted, withholdsVerdict: own.recordsSnapshots || own.omissions.isEmpty)
-    case .unrecordedSnapshot: return Doubt(doubted, withholdsVerdict: own.recordsSnapshots)
-    default: return Doubt(doubted, withholdsVerdict: doubted.reason == .configurationInGap)
+    case .everyApply: weighed.withholdsVerdict = own.recordsSnapshots || own.omissions.isEmpty
+    case .everySnapshot: weighed.withholdsVerdict = own.recordsSnapshots
+    default: break
     }
+    return weighed
   }
 }
 
@@ -64,5 +63,5 @@ extension CheckReport {
   }
 
   /// Whether a violation assumes that no line is missing, although the trace does not declare it.
-  package var restsOnWriting: Bool { violations.contains(where: writtenReading.dependentViolations.contains) }
+  package var restsOnWriting: Bool { violations.contains { $0.premises.contains(.everyChange) } }
 }

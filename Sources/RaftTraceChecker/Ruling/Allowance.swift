@@ -31,7 +31,7 @@ struct Allowance {
   private func name(of miss: NearMiss, in step: Finding) -> String? {
     guard Damage(miss.rule) == nil else { return nil }
     let twins = PropertyKind.all.filter { $0.rules.contains(miss.rule) }
-    let broader = step.recordedFault?.broaderRule?.name
+    let broader = step.recorded?.fault.broaderRule?.name
     return ([miss.rule.name] + twins.map(\.name) + broader.asList).first(where: names.contains)
   }
 
@@ -51,8 +51,8 @@ extension Finding {
   var brokenRules: [Rule] {
     let hasRestart = witnesses.dropFirst().contains(where: \.statement.isStart)
     switch clash {
-    case .voteForgotten: return [hasRestart ? .restartKeepsVote : .voteIsKept]
-    case .termFell: return [hasRestart ? .restartKeepsTerm : .termDoesNotFall]
+    case .step(.forgetsVote, _, _), .voteChanged: return [hasRestart ? .restartKeepsVote : .voteIsKept]
+    case .step(.lowersTerm, _, _): return [hasRestart ? .restartKeepsTerm : .termDoesNotFall]
     case .entryGap: return [.entriesContiguous]
     case .durableEntriesLost: return []
     default: return rules

@@ -13,17 +13,17 @@ package enum UnusedPromise: Sendable {
 /// Notes whether the lines show the roles and commits to which such a promise would apply.
 struct PromiseWatch {
   private var hasPromisedLines = false
-  private var isPrinted = false
+  private var mayHaveUnreadFields = false
   private var showsRoles = false
   private var showsEntries = false
   private var showsCommitIndex = false
   private var hasCommitted = false
 
-  mutating func consider(_ event: TraceEvent, dialect: SourceDialect, _ symbols: TraceSymbols) {
-    guard dialect.coverage != .unknown, !dialect.isFromDeployedSystem else { return }
+  mutating func consider(_ event: TraceEvent, dialect: SourceDialect, _ recording: Recording) {
+    guard dialect.coverage != .unknown, !dialect.needs.denies(.regularLines) else { return }
     // With a guess, `--complete` and `--voters` ask for the same count of copies.
-    let asksForCount = dialect.isGuess && symbols.run.voters != nil
-    guard symbols.run.declaresEveryStep || asksForCount else { return }
+    let asksForCount = dialect.isGuess && recording.voters != nil
+    guard recording.grants(.everyStep) || asksForCount else { return }
     switch event.kind {
     case .clientCalled, .clientReturned, .reported: return
     case .entriesAppended: showsEntries = true
@@ -31,7 +31,7 @@ struct PromiseWatch {
     default: break
     }
     hasPromisedLines = true
-    if dialect.isFromPrints { isPrinted = true }
+    if !dialect.needs.grants(.everyField) { mayHaveUnreadFields = true }
     if event.shownRole != nil { showsRoles = true }
     if event.observation.lastLogIndex.value.isKnownAbove(.zero) { showsEntries = true }
     if let index = event.observation.commitIndex.value { note(commit: index) }
@@ -40,16 +40,16 @@ struct PromiseWatch {
 
   /// Nil if nothing was promised, or if the promise was used.
   func shortcoming(of report: CheckReport, _ symbols: TraceSymbols) -> UnusedPromise? {
-    guard hasPromisedLines, symbols.run.kind != .model else { return nil }
+    guard hasPromisedLines, !report.recording.grants(.wholeStates) else { return nil }
     let countsCopies = report.properties.contains { $0.kind == .commitQuorum && $0.status == .held }
     let comparesCommits = report.comparesCommits || countsCopies || report.servers.count < 2
     let uncounted: UnusedPromise? = hasCommitted && !comparesCommits ? .uncountedCommits : nil
-    guard symbols.run.declaresEveryStep else { return uncounted }
+    guard report.recording.grants(.everyStep) else { return uncounted }
     if !showsRoles, !report.showsLeader { return .unreadRoles }
     // A native trace without entries has nothing to commit, but a print may have fields that were not understood.
-    if !showsCommitIndex, showsEntries || isPrinted { return .unreadCommits }
-    if symbols.run.promiseLimits.hasUnreadSteps { return .unreadSteps }
-    return symbols.run.guessesVoters ? .guessedVoters : uncounted
+    if !showsCommitIndex, showsEntries || mayHaveUnreadFields { return .unreadCommits }
+    if report.recording.hasUnreadSteps { return .unreadSteps }
+    return report.recording.denies(.configurations) ? .guessedVoters : uncounted
   }
 
   private mutating func note(commit index: LogIndex) {

@@ -3,29 +3,32 @@ extension Ruling {
   ///
   /// The findings must be those of all events of the behaviors.
   ///
-  /// - Parameter isStrict: whether odd steps without consequences stay violations.
-  mutating func considerBehaviors(isStrict: Bool = false) {
-    frame.lacksVariables = symbols.run.behaviors.values.contains { !$0.missingParts.isEmpty }
-    guard symbols.run.kind == .model else { return }
-    frame.isAboutStates = !symbols.run.behaviors.isEmpty
-    for (group, behavior) in symbols.run.behaviors.sorted(by: { $0.key > $1.key }) {
+  /// - Parameter only: the properties that the user has chosen; odd steps without consequences then stay violations.
+  mutating func considerBehaviors(only: [PropertyKind]? = nil) {
+    frame.lacksVariables = frame.recording.behaviors.values.contains { !$0.missingParts.isEmpty }
+    guard frame.recording.grants(.wholeStates) else { return }
+    frame.isAboutStates = !frame.recording.behaviors.isEmpty
+    for (group, behavior) in frame.recording.behaviors.sorted(by: { $0.key > $1.key }) {
       for id in behavior.states.lazy.flatMap(\.servers).compactMap(\.observation.configuration.value) {
         frame.configurations[id] = symbols[id]
       }
       for id in behavior.configurationEntries.values { frame.configurations[id] = symbols[id] }
-      objectToUnread(in: behavior, of: group)
-      objectToAssumedVoters(in: behavior, of: group)
-      if behavior.resemblesRaft { addFindings(of: behavior, isStrict: isStrict) }
+      let index = BehaviorIndex(behavior, configurations: frame.configurations)
+      let rules = SpecificationRules(index, TermRecord(index))
+      objectToUnread(in: behavior, of: group, rules)
+      objectToAssumedVoters(of: group, rules)
+      if behavior.resemblesRaft { addViolations(inLogsOf: index) }
+      if !behavior.states.isEmpty { blame(in: behavior, of: group, rules, only: only) }
     }
   }
 
   /// A finding must not need a variable which was not read (law 1).
-  private mutating func objectToUnread(in behavior: CheckedBehavior, of group: GroupID) {
+  private mutating func objectToUnread(
+    in behavior: CheckedBehavior, of group: GroupID, _ rules: SpecificationRules
+  ) {
     // Two leaders of one epoch are a fault in any protocol that has both.
     guard behavior.resemblesRaft else {
-      raise(
-        Objection(need: "a variable or a message that only Raft has", coversSort: true)
-      ) { $0.group == group && $0.property != .electionSafety }
+      leaveOpen(.raft, coversSort: true) { $0.group == group && $0.property != .electionSafety }
       frame.conformance?.removeDeviations { $0.group == group }
       return
     }
@@ -33,10 +36,8 @@ extension Ruling {
     let showsVotes = behavior.showsVotes
     let showsMessages = behavior.showsMessages
     guard !showsVotes || !showsMessages else { return }
-    let index = BehaviorIndex(behavior, configurations: frame.configurations)
     let confirmed = Set(
-      BehaviorRecord(index).stateFindings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
-        .map { index.states[$0.step].position })
+      rules.findings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }.map(\.position))
     func isUnproven(_ rules: [Rule], at position: SourcePosition?) -> Bool {
       let needsVotes = rules.contains { [.leaderHasVotes, .countedVotesArrived].contains($0) }
       if needsVotes, !showsVotes { return true }
@@ -49,18 +50,18 @@ extension Ruling {
       finding.group == group && isUnproven(finding.rules, at: finding.step.position)
     }
     // Votes that were not read contradict nothing.
-    raise(
-      Objection(need: "the servers' votes and messages", isShown: true), to: isVoid)
+    refute(.everyVote, for: isVoid)
     frame.conformance?.removeDeviations(where: isVoid)
   }
 
   /// The events give each server one configuration, but the states may allow several, or hide it (law 1).
-  private mutating func objectToAssumedVoters(in behavior: CheckedBehavior, of group: GroupID) {
-    let index = BehaviorIndex(behavior, configurations: frame.configurations)
-    let record = BehaviorRecord(index)
-    let small = record.stateFindings.filter(\.lacksMajority)
-    let excused = Set(small.filter(record.mayHaveOwnQuorum).map(\.step))
-    let confirmed = Set(small.map(\.step)).subtracting(excused).filter { $0 != index.unreadMembership }
+  private mutating func objectToAssumedVoters(of group: GroupID, _ rules: SpecificationRules) {
+    let index = rules.index
+    let small = rules.findings.filter(\.lacksMajority)
+    let excused = Set(small.filter { $0.needs.contains(.ownConfiguration) }.map(index.step(of:)))
+    let confirmed = Set(small.map(index.step(of:))).subtracting(excused).filter {
+      $0 != index.unreadMembership
+    }
     let doubts =
       [index.unreadMembership, index.reconfigurations.first?.act.step].compactMap(\.self) + excused
     guard let first = index.configurationEntries.isEmpty ? doubts.min() : 0 else { return }
@@ -73,11 +74,12 @@ extension Ruling {
       if finding.isRefutation { return finding.rules.contains { isUnproven($0, at: finding.position) } }
       return isUnproven(finding.rule, at: finding.witnesses.map(\.position).max())
     }
-    let need = "the configuration that each server uses"
-    raise(Objection(need: need, coversSort: true), to: isVoid)
+    leaveOpen(.ownConfiguration, coversSort: true, for: isVoid)
     frame.conformance?.removeDeviations(where: isVoid)
     guard index.unreadMembership != nil else { return }
-    for kind in [PropertyKind.leaderHasQuorum, .commitQuorum] { doubtedProperties[kind] = need }
+    for kind in [PropertyKind.leaderHasQuorum, .commitQuorum] {
+      doubtedProperties[kind] = Needs.ownConfiguration.evidence
+    }
   }
 
   private static let rulesAboutVoters: [Rule?] = [
@@ -85,43 +87,55 @@ extension Ruling {
     .changeNeedsOwnCommit, .configurationIsLatest, .removedLeaderStepsDown,
   ]
 
-  /// Makes the violations that a wrong step leads to cite it as their first unexplained line.
-  private mutating func blame(_ cause: BehaviorFinding, among findings: BehaviorFindings) {
-    let line = cause.refutation?.position ?? findings.index.states[cause.step].position
-    let first = findings.index.step(at: line) ?? cause.step
-    let later = findings.all.filter { $0.step >= first && ($0.isSymptom || $0.lacksMajority) }
-    for violation in later.compactMap(\.violation) { blamedLines[violation] = line }
-  }
-
-  private mutating func addFindings(of behavior: CheckedBehavior, isStrict: Bool) {
-    for violation in BehaviorIndex(behavior, configurations: frame.configurations).violationsInLogs {
+  private mutating func addViolations(inLogsOf index: BehaviorIndex) {
+    for violation in index.violationsInLogs {
       guard let i = frame.properties.firstIndex(where: { $0.kind == violation.property }),
         !standing.contains(where: { $0.property == violation.property })
       else { continue }
       frame.properties[i].facts += 1
       add([violation])
     }
+  }
+
+  /// Chooses the fault that every output tells, and lets the report lead with it.
+  private mutating func blame(
+    in behavior: CheckedBehavior, of group: GroupID, _ states: SpecificationRules, only: [PropertyKind]?
+  ) {
     let found = report
-    let conformance = found.conformance
-    guard let tracer = BehaviorTracer(behavior, found) else { return }
-    let proven = tracer.findings.all.filter(\.isProven)
-    let traced = tracer.explanation?.cause
-    guard let cause = traced ?? tracer.findings.firstFault else { return }
-    // A trace that was only converted to states has no failure against which to weigh its steps.
-    let isFromChecker = behavior.failure != nil || behavior.states.contains { $0.action?.module != nil }
-    if !isStrict, isFromChecker, behavior.isChecked, behavior.droppedStates == 0,
-      traced == nil,
-      proven.allSatisfy(\.isOftenHarmless), conformance?.refutationCount == conformance?.refutations.count
-    {
-      return tolerate(proven, among: tracer.findings)
+    let rules = states.joining(found)
+    let lowersCommit = rules.index.changes.joined().contains(where: \.lowersCommitIndex)
+    if lowersCommit || !rules.findings.isEmpty { frame.departingGroups.insert(group) }
+    let last = LastStep(rules, failure: behavior.failure)
+    let traced = last.tracedFault
+    let fault = last.told(traced)
+    frame.faults[group] = fault
+    if let only {
+      let last = LastStep(states.joining(found.restricted(to: only)), failure: behavior.failure)
+      frame.faults[group] = last.told(last.tracedFault)
     }
-    if let traced { blame(traced, among: tracer.findings) }
+    guard let fault, behavior.resemblesRaft else { return }
+
+    let listsAll = found.conformance?.refutationCount == found.conformance?.refutations.count
+    let isHarmless = traced == nil && rules.findings.allSatisfy { !$0.isProven || $0.isOftenHarmless }
+    if only == nil, behavior.isWholeRunOfChecker, isHarmless, listsAll {
+      return tolerate(Set(found.findings.filter { $0.group == group }), in: group, last)
+    }
+    let listed = rules.listed(for: fault.finding)
+    if traced != nil { blame(listed?.position ?? fault.step.position, rules) }
     // A violated property stays the subject of the report unless the replay has refuted a step.
     let isWhole = behavior.missingParts.isEmpty && behavior.origin != .excerpt
-    guard let conformance, conformance.status == .violates || isWhole && found.violations.isEmpty else {
-      return
+    guard let status = found.conformance?.status, status == .violates || isWhole && found.violations.isEmpty
+    else { return }
+    if let listed { lead(with: listed) }
+  }
+
+  /// Makes the violations that a wrong step leads to cite it as their first unexplained line.
+  private mutating func blame(_ line: SourcePosition, _ rules: SpecificationRules) {
+    let first = rules.index.step(at: line) ?? 0
+    for violation in rules.findings where !violation.isRefutation && rules.index.step(of: violation) >= first
+    {
+      if violation.mayFollowFault || violation.lacksMajority { blamedLines[violation] = line }
     }
-    if let refutation = cause.refutation { lead(with: refutation) }
   }
 
   /// Puts a step in front, and adds it if the replay has no refutation for its line and rule.
@@ -134,18 +148,40 @@ extension Ruling {
   }
 
   /// Lists odd steps apart from the violations; their properties neither hold nor count as violated.
-  private mutating func tolerate(_ odd: [BehaviorFinding], among findings: BehaviorFindings) {
-    let faults = Set(odd.map(\.ground))
-    frame.oddSteps[findings.index.group] = findings.unrelated(to: nil).map(findings.index.wrongStep)
-    raise(
-      Objection(need: "harm from the steps that depart from it", coversSort: true)
-    ) {
-      faults.contains($0.isRefutation ? .refuted($0.alone) : .violated($0.alone))
+  private mutating func tolerate(_ odd: Set<Finding>, in group: GroupID, _ last: LastStep) {
+    frame.oddSteps[group] = last.unrelated(to: nil)
+    leaveOpen(.harm, coversSort: true) { odd.contains($0.alone) }
+  }
+}
+
+extension SpecificationRules {
+  /// The refutation that the report lists for a cause: that of its step, or of the commit that it has misled.
+  fileprivate func listed(for cause: Finding) -> Finding? {
+    guard cause.isRefutation else { return nil }
+    let own = findings.filter { $0.isRefutation && $0.sharesStep(with: cause) }
+    var listed: Finding?
+    switch cause.recorded?.fault {
+    case nil: listed = cause
+    case _ where cause.misledCommit != nil:
+      listed = findings.first { $0.isRefutation && $0.lacksMajority && $0.step == cause.misledCommit }
+    case .acceptsFromOldLeader?: listed = own.first { $0.breaks(.onlyLeaderAppends) }
+    default: listed = own.first { $0.rule == cause.rule }
     }
+    guard var listed else { return nil }
+    // The damage or the failure shows that the step is not taken on purpose.
+    listed.needs = []
+    listed.causes = listed.recorded?.refutation.causes ?? []
+    return listed
   }
 }
 
 extension CheckedBehavior {
+  /// False for a trace that was only converted to states, which has no failure against which to weigh its steps.
+  fileprivate var isWholeRunOfChecker: Bool {
+    let isFromChecker = failure != nil || states.contains { $0.action?.module != nil }
+    return isFromChecker && isChecked && droppedStates == 0
+  }
+
   /// Whether every server's vote was read in every state.
   fileprivate var showsVotes: Bool {
     states.allSatisfy { $0.servers.allSatisfy(\.observation.votedFor.isKnown) }

@@ -1,7 +1,7 @@
 /// Says where printed commands could not be compared.
 extension Ruling {
   mutating func considerPrintedCommands() {
-    let commands = symbols.printedCommands
+    let commands = frame.recording.uncomparedCommands
     if let habit = commands.habit {
       frame.unusedEvidence.note(.commandForms, server: nil, at: habit.second.position)
     } else if let line = commands.firstPartialLine {

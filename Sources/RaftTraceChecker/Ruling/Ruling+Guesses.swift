@@ -4,14 +4,14 @@ extension Ruling {
 
   /// Decides whether the results rest on a guess; a violation that other files prove needs none.
   mutating func considerGuesses(in guessed: Set<FileID>) {
-    let isLate = guessed.isEmpty && symbols.run.endsAsGuess
+    let isLate = guessed.isEmpty && frame.recording.denies(.wording)
     let files = isLate ? Set((0..<symbols.fileNames.count).map { FileID(UInt32($0)) }) : guessed
-    frame.isGuess = !files.isEmpty || symbols.hasGuesses
+    frame.isGuess = !files.isEmpty || frame.recording.hasGuesses
     guard !files.isEmpty else { return }
-    guard !symbols.run.trustsGuess else { return frame.guess = .trusted }
+    guard !frame.acceptance.trustsGuess else { return frame.guess = .trusted }
     func isGuessed(_ lines: [Witness]) -> Bool { lines.contains { files.contains($0.position.file) } }
     guard !standing.allSatisfy({ isGuessed($0.witnesses) }) else { return frame.guess = .unconfirmed }
-    raise(Objection(coversSort: true)) { isGuessed($0.witnesses) }
+    refute(.wording, coversSort: true) { isGuessed($0.witnesses) }
   }
 
   /// A term that falls in a program's prints is mostly that of an earlier run, whose lines may lie among the others there.
@@ -25,7 +25,7 @@ extension Ruling {
           && lines.begins(beforeEndOf: $0.witnesses)
       }
     }
-    raise(Objection(need: "that the lines are of one run", coversSort: true)) { finding in
+    leaveOpen(.oneRun, coversSort: true) { finding in
       let lowersTerm = finding.isRefutation && finding.rule == .termDoesNotFall
       let isFall = falls.contains(finding) || lowersTerm && files.contains(finding.position.file)
       return isFall || overlapsFall(finding.witnesses, in: finding.group)
@@ -40,14 +40,14 @@ extension Ruling {
 
   /// Withholds the `held` and the `conforms` that would rest on what a reader left out.
   mutating func considerOmissions(_ doubts: InputDoubts) {
-    for kind in Self.monotonic where doubts.hasIgnoredDecrease {
+    for kind in Self.monotonic where frame.recording.hasIgnoredDecrease {
       doubtedProperties[kind] = "whether a lower term or index was printed late"
     }
     if doubts.lacksVotes == true {
       doubtedProperties[.oneVotePerTerm] = "each vote for another server, with its term"
     }
     guard !frame.showsLeader, frame.reservation == nil, frame.events > 0 else { return }
-    if let skipped = doubts.skippedLeaderLines.min(by: { $0.key < $1.key }) {
+    if let skipped = frame.recording.skippedLeaderLines.min(by: { $0.key < $1.key }) {
       frame.reservation = .skippedLeader(file: skipped.key, line: skipped.value)
     } else if frame.guess == .trusted {
       frame.reservation = .noLeaderGuessed

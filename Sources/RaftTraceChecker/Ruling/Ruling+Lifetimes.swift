@@ -17,10 +17,10 @@ extension Ruling {
       first = first ?? .undecidedRestart(restart, violates: property)
       return true
     }
-    let objection = Objection(need: ServerNames.clusterNeed)
+
     // The reservation names a property if it can.
-    raise(objection) { !$0.isRefutation && spansGap($0.witnesses, $0.group, $0.property) }
-    raise(objection) { spansGap($0.witnesses, $0.group, nil) }
+    leaveOpen(.oneCluster) { !$0.isRefutation && spansGap($0.witnesses, $0.group, $0.property) }
+    leaveOpen(.oneCluster) { spansGap($0.witnesses, $0.group, nil) }
     frame.reservation = first ?? frame.reservation
   }
 
@@ -34,8 +34,12 @@ extension Ruling {
     let doubted = standing.filter { !$0.isRefutation } + standing.filter(\.isRefutation)
     let needsSteps = doubted.contains { $0.isRefutation && !united.contains($0.group) }
     var preferred = narrower.standing.filter { needsSteps || !$0.isRefutation }
+    // The support that a step lacks in its own scope may have its line in another.
+    preferred.removeAll { finding in
+      finding.rule?.needsSupport == true && !doubted.contains { $0.position == finding.position }
+    }
     for i in preferred.indices { preferred[i].group = symbols.group(ofScope: preferred[i].group) }
-    raise(Objection(need: ServerNames.clusterNeed, coversSort: true)) { !united.contains($0.group) }
+    leaveOpen(.oneCluster, coversSort: true) { !united.contains($0.group) }
     let decided = late.union(united)
     add(preferred.filter { !decided.contains($0.group) })
     let violated = Set(standing.compactMap(\.property))

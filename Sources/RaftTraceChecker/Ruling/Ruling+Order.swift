@@ -1,6 +1,5 @@
 /// Objects to the findings that rest on an order which is in doubt.
 extension Ruling {
-  private static let lackOfOrder = Objection(need: "the order of the events")
 
   /// The properties whose violations compare what servers state, in whatever order they state it.
   private static let orderIndependent: Set<PropertyKind?> = [
@@ -19,7 +18,7 @@ extension Ruling {
     frame.separateScopes = doubts.separateScopes
     if symbols.firstUnorderedFile != nil { frame.conformance?.deviations = [] }
     if let file = symbols.firstUnorderedFile, hasProof {
-      raise(Self.lackOfOrder) { Self.restsOnOrder($0) }
+      leaveOpen(.ownOrder) { Self.restsOnOrder($0) }
       objectToReplay()
       frame.reservation = .unknownOrder(file: file)
     } else if let place = objectToDisorder(lifetimes).map(symbols.located) {
@@ -29,13 +28,13 @@ extension Ruling {
     } else if frame.reservation == nil, let first = doubts.unread.min(by: { $0.file < $1.file }) {
       let count = doubts.unread.reduce(0) { $0 + $1.lines.count }
       frame.reservation = .unreadElectionLines(count: count, file: first.file, first: first.lines)
-    } else if frame.reservation == nil, let reason = symbols.run.testNotes.unrecorded.first {
+    } else if frame.reservation == nil, let reason = frame.recording.unrecorded {
       frame.reservation = .unrecorded(reason)
     }
   }
 
   private mutating func objectToReplay() {
-    raise(Self.lackOfOrder, to: \.isRefutation)
+    leaveOpen(.ownOrder, for: \.isRefutation)
     frame.conformance = nil
   }
 
@@ -53,7 +52,7 @@ extension Ruling {
     let lines = cited.map(\.position) + affected.filter(\.isRefutation).map(\.position)
     let disorder = frame.orderDoubts.first { $0.cause != .filesNotAdjacent }
     guard !lines.isEmpty, let place = disorder?.position ?? lines.first(where: isOnPage) else { return nil }
-    raise(Objection(need: Self.lackOfOrder.need, coversSort: true)) { lifetimes.dependsOnOrder($0.group) }
+    leaveOpen(.ownOrder, coversSort: true) { lifetimes.dependsOnOrder($0.group) }
     frame.groupsViolatingInOrder = Set(affected.map(\.group))
     return place
   }
@@ -123,7 +122,7 @@ extension Ruling {
       first = first ?? doubt
       return doubt != nil
     }
-    raise(Self.lackOfOrder, to: isInDoubt)
+    leaveOpen(.ownOrder, for: isInDoubt)
     // The replay of a complete source carries a server's whole state from line to line.
     let refuted = standing.filter(\.isRefutation).map(\.position)
     let refutedFiles = Set(refuted.map { symbols.path(of: $0.file) })

@@ -2,8 +2,8 @@
 extension Ruling {
   /// A finding must not rest on two names of one server, or on one name of several.
   mutating func object(by names: ServerNames) {
-    raise(Objection(coversSort: true)) { !$0.isRefutation && $0.clash.isVoid(names.symbols) }
-    raise(Objection(need: ServerNames.clusterNeed, coversSort: true)) {
+    refute(.distinctNames, coversSort: true) { !$0.isRefutation && $0.clash.isVoid(names.symbols) }
+    leaveOpen(.oneCluster, coversSort: true) {
       !$0.isRefutation && names.isAmbiguous($0)
     }
   }
@@ -24,7 +24,7 @@ extension Ruling {
       return instance != nil
     }
     frame.conformance?.removeDeviations { isAffected($0.witnesses, $0.group, isViolation: false) }
-    raise(Objection(need: "which process wrote each line")) { isAffected($0.witnesses, $0.group) }
+    leaveOpen(.oneProcess) { isAffected($0.witnesses, $0.group) }
     if let first { frame.reservation = .killedInstance(first) }
   }
 
@@ -45,14 +45,13 @@ extension Ruling {
 
   /// Index 0 stands for an empty log, so a finding must not rest on the logs of a trace that has an entry there.
   mutating func object(toCountingFromZeroAt lines: [GroupID: SourcePosition]) {
-    guard let line = lines.values.min(), !symbols.hasServerLogs, symbols.run.kind != .model else { return }
+    guard let line = lines.values.min(), !symbols.hasServerLogs else { return }
     let unaffected: [PropertyKind?] = [.electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic]
-    let need = "entries that are numbered from 1"
-    raise(Objection(need: need, coversSort: true)) {
+    leaveOpen(.firstIndex, coversSort: true) {
       lines[$0.group] != nil && !unaffected.contains($0.property)
     }
     frame.properties = frame.properties.map {
-      unaffected.contains($0.kind) ? $0 : PropertyResult($0.kind, lacking: need)
+      unaffected.contains($0.kind) ? $0 : PropertyResult($0.kind, lacking: Needs.firstIndex.evidence)
     }
     frame.writtenReading.omission = nil
     frame.reservation = .countsFromZero(line)
@@ -61,19 +60,17 @@ extension Ruling {
   /// A finding must not compare the files of separate runs.
   mutating func object(toComparing files: (String, String)) {
     frame.conformance?.removeDeviations(where: \.spansFiles)
-    raise(Objection(need: ServerNames.clusterNeed), to: \.spansFiles)
+    leaveOpen(.oneCluster, for: \.spansFiles)
     frame.reservation = .separateRuns(files.0, files.1)
   }
 
   /// A finding must not compare the states of separate tests.
   mutating func objectToMixedRuns() {
-    let mixed = symbols.run.mixedRuns
+    let mixed = frame.recording.mixedRuns
     guard !mixed.isEmpty else { return }
-    let all = standing + (frame.conformance?.departures ?? []) + frame.doubts.map(\.finding)
+    let all = standing + (frame.conformance?.departures ?? []) + frame.doubts
     guard let first = all.compactMap({ mixed[$0.group] }).min().map(symbols.located) else { return }
-    raise(
-      Objection(need: "which test printed each line", coversSort: true)
-    ) { mixed[$0.group] != nil }
+    leaveOpen(.oneTest, coversSort: true) { mixed[$0.group] != nil }
     frame.conformance?.removeDeviations { mixed[$0.group] != nil }
     frame.doubts.removeAll { mixed[$0.group] != nil }
     frame.mixedGroups = Set(mixed.keys)
@@ -94,7 +91,7 @@ extension Ruling {
     }
     func reliesOnOutdated(_ violation: Finding) -> Bool {
       switch violation.clash {
-      case .electedWithoutQuorum(let server, _, _, _), .committedWithoutQuorum(let server, _, _, _, _):
+      case .step(.fewVotes, let server, _), .step(.fewCopies, let server, _):
         return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
       case .entryTermAheadOfServer(_, _, let term):
         return terms.mayBeMixed(term: term, in: violation.group)
@@ -112,12 +109,11 @@ extension Ruling {
         return terms.mayHaveCountedOutdatedResponse(line.server, in: violation.group)
       }
     }
-    let need = "the term in which each message was built"
-    raise(Objection(need: need, coversSort: true, isShown: true)) { finding in
+    refute(.messageTerms, coversSort: true) { finding in
       if finding.isRefutation { return countsOutdated(finding) }
       return [.leaderHasQuorum, .commitQuorum].contains(finding.property) && reliesOnOutdated(finding)
     }
-    raise(Objection(need: need, isShown: true)) { !$0.isRefutation && reliesOnOutdated($0) }
+    refute(.messageTerms) { !$0.isRefutation && reliesOnOutdated($0) }
   }
 }
 

@@ -1,17 +1,10 @@
 /// Turns the findings of both layers into a report.
 ///
-/// The findings do not change. The extensions beside this file raise objections to those that prove nothing, and `report`
-/// leaves these out, sets aside what is allowed, caps the rest, and decides.
+/// Each finding that proves nothing gets the need that the recording does not grant; the extensions beside this file know those
+/// needs. `report` lists the others, sets aside what is allowed, caps the rest, and decides.
 struct Ruling {
-  /// Why findings prove nothing.
-  struct Objection {
-    /// The evidence that a property then lacks, as a phrase that follows "no event shows"; nil if the finding was a misreading.
-    var need: String?
-    /// Whether it holds for the findings that were only counted, if it holds for the listed ones of their sort.
-    var coversSort = false
-    /// Whether other lines show what explains the findings, so that no doubt remains.
-    var isShown = false
-  }
+  /// Without these, a finding is a misreading, which leaves no property in doubt.
+  private static let readings: Needs = [.distinctNames, .wording]
 
   let symbols: TraceSymbols
   /// What a report says apart from its findings and its verdict; no property in it is violated.
@@ -27,7 +20,9 @@ struct Ruling {
   /// The wrong steps of a model's behaviors, the one to lead with last, and the step that each violation follows from.
   var leadingSteps: [Finding] = []
   var blamedLines: [Finding: SourcePosition] = [:]
-  private var findings: [(finding: Finding, objection: Objection?)] = []
+  private var findings: [Finding] = []
+  /// The needs that lines show to be false, so that no doubt remains about their findings.
+  private var refuted: Needs = []
 
   /// - Parameter found: has the findings of both layers.
   init(_ found: CheckReport, symbols: TraceSymbols) {
@@ -38,26 +33,41 @@ struct Ruling {
     add(found.findings)
   }
 
-  mutating func add(_ further: [Finding]) { findings += further.map { ($0, nil) } }
+  mutating func add(_ further: [Finding]) { findings += further }
 
-  /// The findings to which there is no objection.
-  var standing: [Finding] { findings.filter { $0.objection == nil }.map(\.finding) }
+  /// The findings whose needs are all granted.
+  var standing: [Finding] { findings.filter(\.needs.isEmpty) }
 
-  var hasProof: Bool { findings.contains { $0.objection == nil } }
+  var hasProof: Bool { findings.contains(where: \.needs.isEmpty) }
 
-  mutating func raise(_ objection: Objection, to isVoid: (Finding) -> Bool) {
-    for i in findings.indices where findings[i].objection == nil && isVoid(findings[i].finding) {
-      findings[i].objection = objection
+  /// Makes doubts of the findings that depend on a need.
+  ///
+  /// - Parameter coversSort: whether the findings that were only counted depend on it, if the listed ones of their sort do.
+  mutating func leaveOpen(_ need: Needs, coversSort: Bool = false, for dependsOnIt: (Finding) -> Bool) {
+    for i in findings.indices where findings[i].needs.isEmpty && dependsOnIt(findings[i]) {
+      findings[i].needs = need
+      if !coversSort, findings[i].unlistedCount > 0 { mayHideFinding = true }
     }
   }
 
+  /// Voids the findings that depend on a need which lines show to be false.
+  mutating func refute(_ need: Needs, coversSort: Bool = false, for dependsOnIt: (Finding) -> Bool) {
+    refuted.formUnion(need)
+    leaveOpen(need, coversSort: coversSort, for: dependsOnIt)
+  }
+
+  /// Notes a premise that the lines so far grant.
+  mutating func assume(_ premise: Needs, for dependsOnIt: (Finding) -> Bool) {
+    for i in findings.indices where dependsOnIt(findings[i]) { findings[i].premises.formUnion(premise) }
+  }
+
   var report: CheckReport {
-    let allowance = Allowance(symbols.run.allowedNames)
+    let allowance = Allowance(frame.acceptance.allowedNames)
     let standing = standing
     let remaining = standing.compactMap(allowance.remainder)
     let proven = remaining.filter { !$0.isRefutation }
     let steps = remaining.filter(\.isRefutation)
-    let suspected = frame.doubts.filter(\.withholdsVerdict).compactMap(\.suspicion?.faulty.refutation)
+    let suspected = frame.doubts.filter(\.withholdsVerdict).compactMap(\.recorded?.refutation)
     var report = frame
     report.allowed = allowance.departures(among: standing + suspected)
     report.faultySteps.removeAll { allowance.remainder(of: $0.refutation) == nil }
@@ -73,13 +83,12 @@ struct Ruling {
     for i in report.violations.indices {
       if let line = blamedLines[report.violations[i]] { report.violations[i].firstUnexplained = line }
     }
-    if report.reservation == nil, mayHideFinding || hasUntestedFindings {
+    if report.reservation == nil, mayHideFinding {
       report.reservation = .tooManyFindings
     }
-    for case (let finding, let objection?) in findings where !finding.isRefutation && !objection.isShown {
-      if let need = objection.need { report.doubts.append(Doubt(finding, need: need)) }
-    }
-    report.doubts.removeAll { allowance.remainder(of: $0.finding) == nil }
+    let open = findings.filter { !$0.isRefutation && !refuted.isSuperset(of: $0.needs) }
+    report.doubts += open.map { $0.doubted(needing: $0.needs) }
+    report.doubts.removeAll { allowance.remainder(of: $0) == nil }
     report.decide()
     let hasOtherReason = report.reservation != nil || report.decisiveDoubt != nil || report.isGuess
     let isReason = report.verdict == .conforms || report.verdict == .inconclusive && !hasOtherReason
@@ -93,11 +102,6 @@ struct Ruling {
   mutating func leaveUnjudged(_ line: UnjudgedLine, for kinds: [PropertyKind]) {
     unjudged = unjudged ?? line
     for kind in kinds { doubtedProperties[kind] = UnjudgedLine.need }
-  }
-
-  /// Whether findings were only counted, to which the objection to the listed ones need not apply.
-  private var hasUntestedFindings: Bool {
-    findings.contains { $0.objection?.coversSort == false && $0.finding.unlistedCount > 0 }
   }
 
   private func listed(_ proven: [Finding]) -> [Finding] {
@@ -119,7 +123,8 @@ struct Ruling {
     }
     if frame.isGuess, frame.guess == nil { return PropertyResult(guessed: kind) }
     if allowed.contains(kind) { return PropertyResult(kind, lacking: "damage from the allowed steps") }
-    let objected = findings.last { $0.finding.property == kind && $0.objection?.need != nil }?.objection?.need
+    let objected = findings.last { $0.property == kind && !Self.readings.isSuperset(of: $0.needs) }?.needs
+      .evidence
     let doubted = tested.status == .held ? doubtedProperties[kind] : nil
     return (objected ?? doubted).map { PropertyResult(kind, lacking: $0) } ?? tested
   }
@@ -129,7 +134,7 @@ struct Ruling {
     result.refutations = steps
     result.settleStatus()
     result.refutations = steps.prefix(ConformanceResult.refutationMaximum).map(\.alone)
-    if steps.isEmpty, findings.contains(where: { $0.finding.isRefutation && $0.objection != nil }) {
+    if steps.isEmpty, findings.contains(where: { $0.isRefutation && !$0.needs.isEmpty }) {
       result.status = .inconclusive
     }
     return result

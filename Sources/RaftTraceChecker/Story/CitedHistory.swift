@@ -26,6 +26,13 @@ struct CitedHistory {
   init(proof: [Witness], in group: GroupID, _ report: CheckReport, _ statistics: StatisticsReport?) {
     self.proof = proof
     self.report = report
+    order = StepOrder(report, statistics)
+    if statistics == nil, report.isWithoutHistory, let record = report.records[group] {
+      events = record.keyEvents
+      discontinuities = record.termLosses
+      restartLines = Set(record.restarts.map { record[$0].position })
+      return
+    }
     let all = statistics?.groups.filter { $0.group == group } ?? []
     // If the statistics have split the group, only the parts with a server of the proof count.
     let own = all.filter {
@@ -34,8 +41,6 @@ struct CitedHistory {
     events = own.flatMap(\.keyEvents)
     discontinuities = own.flatMap(\.discontinuities)
     restartLines = Set(discontinuities.all(ServerRestart.self).compactMap { $0.lines.first })
-    order = StepOrder(report, statistics)
-
   }
 
   /// - Parameter traced: the wrong step; a server's log reports a loss of state better than it shows steps.
@@ -239,8 +244,9 @@ extension Clash {
   /// The term in which a vote or an election was repeated.
   fileprivate var term: Term? {
     switch self {
-    case .twoLeaders(_, _, let term), .twoVotes(_, _, _, let term), .voteForgotten(_, _, _, let term),
-      .entriesDiffer(_, let term), .termFell(_, let term, _), .durableTermLost(_, let term, _):
+    case .twoLeaders(_, _, let term), .step(.votesTwice, _, let term), .step(.forgetsVote, _, let term),
+      .voteChanged(_, _, _, let term),
+      .entriesDiffer(_, let term), .step(.lowersTerm(let term, _, _), _, _), .durableTermLost(_, let term, _):
       term
     default: nil
     }
@@ -251,7 +257,7 @@ extension Clash {
     switch self {
     case .committedEntryLost(_, let index, _), .leaderLacksCommitted(_, _, _, let index, _, _),
       .differentEntriesCommitted(let index, _, _), .commitBeyondLog(_, let index, _),
-      .commitFell(_, let index, _),
+      .step(.lowersCommit(let index, _), _, _),
       .stateHashesDiffer(let index, _, _), .durableEntriesLost(_, let index, _),
       .acknowledgedWriteLost(let index, _, _):
       index

@@ -26,9 +26,10 @@ extension Finding {
 extension Clash {
   fileprivate var disputedEntries: [LogEntry] {
     switch self {
-    case .voteForStaleLog(_, _, let theirs, let own):
+    case .step(.votesForStaleLog(_, let theirs, let own), _, _):
       [theirs, own].compactMap { end in end.index.value.map { LogEntry(index: $0, term: end.term) } }
-    case .commitsOldTerm(_, _, let index, let term), .leaderLacksCommitted(_, _, _, let index, let term, _):
+    case .step(.commitsOldTerm(let entry, _), _, _): [entry]
+    case .leaderLacksCommitted(_, _, _, let index, let term, _):
       [LogEntry(index: index, term: term)]
     case .differentEntriesCommitted(_, let first, let second): [first, second]
     case .entryTermFalls(_, let entry, let previous):
@@ -36,7 +37,7 @@ extension Clash {
     case .acknowledgedBehindOther(_, _, let previous, let own):
       ([previous.term] + own.asList).map { LogEntry(index: previous.index, term: .known($0)) }
     case .committedEntryLost(_, _, let index), .committedBeyondVerified(_, let index, _, _),
-      .committedWithoutQuorum(_, let index, _, _, _), .durableEntriesLost(_, let index, _):
+      .step(.fewCopies(let index, _), _, _), .durableEntriesLost(_, let index, _):
       [LogEntry(index: index, term: .unknown)]
     default: []
     }

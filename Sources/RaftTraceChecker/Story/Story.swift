@@ -48,6 +48,10 @@ package struct Story: Sendable {
   package let blame: Blame
   /// The line that completes the proof.
   package internal(set) var end: SourcePosition?
+  /// The numbers of a model's states that prove the story, with the wrong one and the last one, in ascending order.
+  package internal(set) var keyStates: [Int] = []
+  /// The same for all steps on which the model's failure depends; they include `keyStates`.
+  package internal(set) var dependencies: [Int] = []
 
   /// The steps, the most important first; of equals, the later.
   package var ranked: [Step] { steps.reversed().sorted { $0.rank < $1.rank } }

@@ -214,12 +214,12 @@ extension Clash {
   fileprivate func shows(at statement: Statement?) -> Bool {
     switch (self, statement) {
     case (_, nil): false
-    case (.twoLeaders, .becameLeader?), (.twoLeaders, .leads?), (.twoVotes, .voted?),
-      (.voteForStaleLog, .voted?),
+    case (.twoLeaders, .becameLeader?), (.twoLeaders, .leads?), (.step(.votesTwice, _, _), .voted?),
+      (.step(.votesForStaleLog, _, _), .voted?),
       (.leaderLacksCommitted, .becameLeader?), (.leaderLacksCommitted, .leads?),
       (.leaderLacksCommitted, .committed?),
-      (.committedEntryLost, .truncated?), (.leaderShortensLog, .truncated?),
-      (.committedWithoutQuorum, .committed?),
+      (.committedEntryLost, .truncated?), (.step(.removesAsLeader, _, _), .truncated?),
+      (.step(.fewCopies, _, _), .committed?),
       (.differentEntriesCommitted, _), (.entriesDiffer, _), (.predecessorsDiffer, .entryFollows?),
       (.stateHashesDiffer, .stateHash?), (.acknowledgedWriteLost, _), (.notLinearizable, .clientAnswered?):
       true

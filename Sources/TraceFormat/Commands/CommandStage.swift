@@ -32,6 +32,9 @@ struct CommandStage {
   private var older: [Place: EntryCopies] = [:]
   private var highestForgotten: [GroupID: LogIndex] = [:]
   private var habits = PrintingHabits()
+  private var limits = PrintedCommands.Limits()
+  /// The limits that a batch has handed on.
+  private var toldLimits = PrintedCommands.Limits()
   private var openPlaces: [Place] = []
   /// The latest entries that several writers have printed alike, which `habits` has not seen.
   private var agreedPlaces: [Place] = []
@@ -62,15 +65,16 @@ struct CommandStage {
   ) -> Bool {
     guard isPrinted || !waiting.isEmpty else { return true }
     if waiting.isEmpty { forgetOldEntries() }
-    let hadForgotten = symbols.printedCommands.firstForgottenLine != nil
+    let hadForgotten = limits.firstForgottenLine != nil
     if isPrinted { for i in start..<events.count { note(events[i]) } }
-    if !hadForgotten, let line = symbols.printedCommands.firstForgottenLine {
-      batch.notes.append((batch.source, doubt(at: line)))
+    if !hadForgotten, let line = limits.firstForgottenLine {
+      batch.items.append(doubt(at: line))
     }
     let isFirstRound = round == 0 && !recent.isEmpty
     guard mayWait, isFirstRound || !openPlaces.isEmpty else {
       decide()
       change(&events, from: start)
+      tellLimits(in: &batch)
       return true
     }
     let held = Array(events[start...])
@@ -88,12 +92,10 @@ struct CommandStage {
   @discardableResult
   mutating func release() -> Bool {
     guard !waiting.isEmpty else { return false }
-    let hadDoubt = symbols.printedCommands.doubt != nil
+    let hadDoubt = limits.doubt != nil
     decide()
-    if !hadDoubt, let doubt = symbols.printedCommands.doubt {
-      let last = waiting.count - 1
-      let source = waiting[last].batch.source
-      waiting[last].batch.notes.append((source, self.doubt(at: doubt.second.position)))
+    if !hadDoubt, let doubt = limits.doubt {
+      waiting[waiting.count - 1].batch.items.append(self.doubt(at: doubt.second.position))
     }
     ready = waiting.reversed()
     waiting = []
@@ -101,9 +103,15 @@ struct CommandStage {
     return true
   }
 
+  private mutating func tellLimits(in batch: inout TraceInput.Batch) {
+    guard limits != toldLimits else { return }
+    toldLimits = limits
+    batch.items.append(.note(.uncomparedCommands(limits)))
+  }
+
   /// A converted trace lacks a payload that was not compared, so it must keep the doubt.
-  private func doubt(at line: SourcePosition) -> ReadingNote {
-    .unreadElection(location: symbols.describe(line))
+  private func doubt(at line: SourcePosition) -> TraceItem {
+    .note(.unreadElection(location: symbols.describe(line)))
   }
 
   /// Appends the events of the next batch that is decided.
@@ -111,6 +119,7 @@ struct CommandStage {
     guard var held = ready.popLast() else { return nil }
     if held.isPrinted { change(&held.events, from: 0) }
     events += held.events
+    tellLimits(in: &held.batch)
     return held.batch
   }
 
@@ -127,8 +136,8 @@ struct CommandStage {
 
   private mutating func note(_ entry: LogEntry, by writer: CommandWriters, in event: TraceEvent) {
     guard let command = entry.payload.value else { return }
-    if command == symbols.printedCommands.firstPartial, symbols.printedCommands.firstPartialLine == nil {
-      symbols.printedCommands.firstPartialLine = event.position
+    if command == symbols.printedCommands.firstPartial, limits.firstPartialLine == nil {
+      limits.firstPartialLine = event.position
     }
     let place = Place(group: event.group, index: entry.index)
     var copies = recent.removeValue(forKey: place) ?? older.removeValue(forKey: place) ?? EntryCopies()
@@ -137,8 +146,8 @@ struct CommandStage {
     let printsInOneWay = hasAgreement && !changesPayloads
     if isForgotten, !printsInOneWay {
       changesPayloads = true
-      if symbols.printedCommands.firstForgottenLine == nil {
-        symbols.printedCommands.firstForgottenLine = event.position
+      if limits.firstForgottenLine == nil {
+        limits.firstForgottenLine = event.position
       }
       return
     }
@@ -190,9 +199,9 @@ struct CommandStage {
     if copies.copies.contains(where: { $0.meaning != $0.command }) { changesPayloads = true }
     recent[place] = copies
     for (finding, mismatch) in mismatches {
-      if finding == .doubt, symbols.printedCommands.doubt == nil { symbols.printedCommands.doubt = mismatch }
-      if finding == .printing, symbols.printedCommands.habit == nil {
-        symbols.printedCommands.habit = mismatch
+      if finding == .doubt, limits.doubt == nil { limits.doubt = mismatch }
+      if finding == .printing, limits.habit == nil {
+        limits.habit = mismatch
       }
     }
   }

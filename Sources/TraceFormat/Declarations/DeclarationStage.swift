@@ -18,11 +18,15 @@ struct DeclarationStage {
   /// After the decision, the next batch is last.
   private var held: [Held] = []
   private var heldCount = 0
+  /// What has not been handed on yet.
+  private var items: [TraceItem] = []
 
   /// Returns nil if nothing is declared.
   init?(_ options: ReadingOptions, symbols: TraceSymbols) {
     guard options.declaresEveryStep || options.voters != nil else { return nil }
-    voters = VoterSurvey(symbols: symbols)
+    voters = VoterSurvey(declaring: options.voters, symbols: symbols)
+    if options.declaresEveryStep { items.append(.declaration(granted: [.everyStep, .voters])) }
+    if let voters = options.voters { items.append(.note(.voters(voters))) }
   }
 
   var isFull: Bool { heldCount >= Self.heldMaximum }
@@ -35,10 +39,11 @@ struct DeclarationStage {
       recording.consider(event)
       voters.consider(event)
     }
-    if isDecided { voters.withdrawContradicted() }
+    if isDecided { items += voters.withdrawContradicted().map(TraceItem.note) }
   }
 
   mutating func hold(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+    for case .note(.voters(let stored)) in batch.items { voters.declared = stored }
     consider(events[...])
     held.append(Held(events: events, batch: batch))
     // A listed log takes the room of many events.
@@ -50,7 +55,14 @@ struct DeclarationStage {
     isInterleaved = recording.isInterleaved
     showedMessages = recording.showsMessages
     held.reverse()
-    if declaresVoters { voters.declare() }
+    if declaresVoters { items += voters.declare().map(TraceItem.note) }
+  }
+
+  /// Removes and returns the declarations that hold from the next batch on; none before the decision.
+  mutating func takeItems() -> [TraceItem] {
+    guard isDecided else { return [] }
+    defer { items = [] }
+    return items
   }
 
   /// Appends the events of the next batch that has waited.

@@ -9,8 +9,14 @@ struct VoterSurvey {
   private let symbols: TraceSymbols
   private var groups: [GroupID: Members] = [:]
   private var hasChanged = false
+  /// What `--voters` says, or said when the trace was converted.
+  var declared: DeclaredVoters?
+  private var configurations: [GroupID: ConfigurationID] = [:]
 
-  init(symbols: TraceSymbols) { self.symbols = symbols }
+  init(declaring declared: DeclaredVoters?, symbols: TraceSymbols) {
+    self.declared = declared
+    self.symbols = symbols
+  }
 
   mutating func consider(_ event: TraceEvent) {
     guard !symbols.areClients(event.server) else { return }
@@ -31,24 +37,29 @@ struct VoterSurvey {
   }
 
   /// Declares the configurations that follow from the lines so far.
-  mutating func declare() {
+  mutating func declare() -> [Note] {
     hasChanged = false
-    for (group, members) in groups.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
+    var notes: [Note] = []
+    for (group, members) in groups.sorted(by: { $0.key < $1.key }) {
       guard let voters = voters(among: members) else { continue }
-      let configuration = symbols.configuration(Configuration(voters: voters))
-      symbols.run.declaredConfigurations[group] = configuration
+      configurations[group] = symbols.configuration(Configuration(voters: voters))
+      notes.append(.configuration(configurations[group], of: group))
     }
+    return notes
   }
 
   /// Takes back each declaration that later lines contradict.
-  mutating func withdrawContradicted() {
-    guard hasChanged else { return }
+  mutating func withdrawContradicted() -> [Note] {
+    guard hasChanged else { return [] }
     hasChanged = false
-    for (group, configuration) in symbols.run.declaredConfigurations {
+    var notes: [Note] = []
+    for (group, configuration) in configurations.sorted(by: { $0.key < $1.key }) {
       let current = groups[group].flatMap { voters(among: $0) }
-      let isSame = current.map { Set($0) == Set(symbols[configuration].voters) } ?? false
-      if !isSame { symbols.run.declaredConfigurations[group] = nil }
+      if current.map(Set.init) == Set(symbols[configuration].voters) { continue }
+      configurations[group] = nil
+      notes.append(.configuration(nil, of: group))
     }
+    return notes
   }
 
   private mutating func note(_ server: ServerID, in group: GroupID) {
@@ -59,7 +70,7 @@ struct VoterSurvey {
   private func voters(among members: Members) -> [ServerID]? {
     let hasOneNameEach = members.servers.allSatisfy { symbols.canonical($0) == $0 }
     guard !members.showsConfiguration, hasOneNameEach else { return nil }
-    switch symbols.run.voters {
+    switch declared {
     case .names(let names)?:
       let named = Set(names.compactMap(symbols.knownServer))
       return named.count == names.count ? named.sorted() : nil

@@ -174,7 +174,7 @@ struct EpochClasses {
   ///
   /// The runs are known if all servers start equally often, and the first one also if a single log has all of them.
   private mutating func unitePrintedRuns() {
-    guard epochs.allSatisfy({ $0.spans[0].dialect.isFromPrints }) else { return }
+    guard epochs.allSatisfy({ !$0.spans[0].dialect.needs.grants(.oneRun) }) else { return }
     let startEqually = Set(sequences.values.map(\.count)).count == 1
     let isOneLog = Set(epochs.map(\.first.position.file)).count == 1
     let firstReset = epochs.filter { $0.previous != nil }.map(\.first.position.line).min() ?? .max

@@ -55,7 +55,9 @@ struct EpochDivision {
 
   /// Whether guessed lines may be of several runs in a row: all servers start again, and then repeat a term's election.
   private func mayRepeatRun(_ spansByServer: [[Int]]) -> Bool {
-    guard spansByServer.joined().allSatisfy({ spans[$0].dialect.isFromPrints }) else { return false }
+    guard spansByServer.joined().allSatisfy({ !spans[$0].dialect.needs.grants(.oneRun) }) else {
+      return false
+    }
     let processes = spansByServer.map { own in own.map { spans[$0] }.filter(\.hasRun) }
     guard processes.allSatisfy({ $0.count > 1 }) else { return false }
     let reached = processes.map { $0[0].highestTerm }.filter { $0 > .zero }.min() ?? .zero
@@ -79,7 +81,8 @@ struct EpochDivision {
 
   /// Whether the logs of a deployed system show two leaders of one term, which two lifetimes would explain.
   static func isContested(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
-    guard symbols.hasServerLogs, epochs.contains(where: { $0.spans[0].dialect.isFromDeployedSystem }) else {
+    guard symbols.hasServerLogs, epochs.contains(where: { $0.spans[0].dialect.needs.denies(.oneCluster) })
+    else {
       return false
     }
     var leaders: [Term: ServerID] = [:]
@@ -182,17 +185,14 @@ extension ServerSpan {
 
   /// Whether a program's author has recorded it to have the program checked.
   func isFromOwnTrace(_ symbols: TraceSymbols) -> Bool {
-    !symbols.hasServerLogs && !dialect.isFromDeployedSystem
+    !symbols.hasServerLogs && !dialect.needs.denies(.oneCluster)
   }
 }
 
 extension SourceDialect {
   /// Whether printed states are declared to show every step, so that their reader has given each run its own group.
   package func declaresOneRun(_ symbols: TraceSymbols) -> Bool {
-    guard isFromPrints, coverage == .whole else { return false }
+    guard !needs.grants(.oneRun), coverage == .whole else { return false }
     return !symbols.hasServerLogs
   }
-
-  /// Whether operators set up, replace and restore the source's servers, which a test of an implementation does not.
-  package var isFromDeployedSystem: Bool { mixesClusters || reusesIdentities }
 }

@@ -3,8 +3,8 @@ package protocol EventSource {
   /// Distinguishes the sources of one trace.
   var source: Int { get }
   var dialect: SourceDialect { get }
-  /// What happened after the events, with the source that it affects.
-  var notes: [(source: Int, note: ReadingNote)] { get }
+  /// The declarations, gaps and notes that come with the events.
+  var items: [TraceItem] { get }
   var doubts: InputDoubts { get }
   /// Whether every event names its process, so that those of killed processes have been dropped.
   var namesProcesses: Bool { get }
@@ -14,14 +14,14 @@ package protocol EventSource {
 package struct DirectSource: EventSource {
   package let source: Int
   package let dialect: SourceDialect
-  package let notes: [(source: Int, note: ReadingNote)]
+  package let items: [TraceItem]
   package var doubts: InputDoubts { InputDoubts() }
   package var namesProcesses: Bool { false }
 
-  package init(source: Int = 0, dialect: SourceDialect, notes: [(source: Int, note: ReadingNote)] = []) {
+  package init(source: Int = 0, dialect: SourceDialect, items: [TraceItem] = []) {
     self.source = source
     self.dialect = dialect
-    self.notes = notes
+    self.items = items
   }
 }
 
@@ -69,7 +69,7 @@ package struct LifetimeStage<Batch: EventSource> {
     let mayLackDivision = symbols.fileNames.count > 1 && !dialect.isExcerpt
     let isDivided = dialect.declaresOneRun(symbols) && !mayLackDivision
     let mayLoseState = dialect.durability == .onEvidence && !dialect.isComplete
-    return (symbols.hasServerLogs || mayLoseState) && symbols.run.kind != .model && !isDivided
+    return (symbols.hasServerLogs || mayLoseState) && !isDivided && !dialect.needs.grants(.oneCluster)
   }
 
   package var isEmpty: Bool { waiting.isEmpty && ready.isEmpty }

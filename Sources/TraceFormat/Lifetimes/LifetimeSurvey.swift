@@ -90,7 +90,8 @@ package struct LifetimeSurvey {
           && spans[previous].highestTerm == event.observation.currentTerm.value ?? .zero
         // A guess may see nothing but the starts of a follower.
         let mayEndRun =
-          dialect.isFromPrints || spans[previous].hasSteps && spans[previous].isFromOwnTrace(symbols)
+          !dialect.needs.grants(.oneRun)
+          || spans[previous].hasSteps && spans[previous].isFromOwnTrace(symbols)
         guard !isRepeated || mayEndRun, counts.restarts < Self.spanMaximum else { return previous }
         counts.restarts += 1
       } else {

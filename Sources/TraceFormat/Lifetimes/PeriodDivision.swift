@@ -62,9 +62,8 @@ struct PeriodDivision {
       symbols.path(of: $0.key.file)
     }
     return files.flatMap { path, spans -> [Log] in
-      guard spans[0].dialect.isFromDeployedSystem || !doubts.logsOfUnknownSystems.contains(path) else {
-        return []
-      }
+      let mayHaveLifetimes = spans[0].dialect.needs.denies(.oneCluster)
+      guard mayHaveLifetimes || !spans[0].dialect.isFromUnknownSystem else { return [] }
       let servers = Dictionary(grouping: spans) { symbols.canonical($0.key.server) }
       let ends = servers.count == 1 ? doubts.logEnds.filter { symbols.path(of: $0.file) == path } : []
       return servers.compactMap { log(of: $0.key, $0.value, ends: ends) }

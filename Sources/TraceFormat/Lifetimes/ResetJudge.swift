@@ -70,7 +70,7 @@ struct ResetJudge {
       return isLower ? .lowerTerm : nil
     }
     // Only operators replace or restore a server's files.
-    guard symbols.hasServerLogs, span.dialect.isFromDeployedSystem else { return nil }
+    guard symbols.hasServerLogs, span.dialect.needs.denies(.oneCluster) else { return nil }
     if span.beginning == .unseen {
       // The start may lie between two files.
       guard !isSameFile else { return nil }
@@ -94,6 +94,6 @@ extension ServerSpan {
   /// A process that only started blank has nothing to lose, unless its steps may be missing.
   fileprivate var hasStayedBlank: Bool {
     guard beginning == .blank, !hasSteps else { return false }
-    return dialect.isReadAsWritten
+    return dialect.needs.suggests(.everyChange)
   }
 }

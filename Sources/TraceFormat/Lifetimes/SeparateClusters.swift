@@ -29,7 +29,9 @@ struct SeparateClusters {
       _, own in
       Cluster(spans: own, loggedGroup: own.lazy.compactMap { ids[$0] }.first)
     }
-    let mayMix = spans.allSatisfy { $0.dialect.mixesClusters || $0.isDurable && !$0.dialect.isFromPrints }
+    let mayMix = spans.allSatisfy {
+      $0.dialect.mixesClusters || $0.isDurable && $0.dialect.needs.grants(.everyField)
+    }
     let hasPeers = parts.contains(where: namesPeers)
     // A cluster ID only separates, so that an excerpt or a conversion without it proves the same.
     components = mayMix && ids.contains { $0 != nil } ? connect(ids.map { _ in nil }) : owners

@@ -11,8 +11,6 @@ struct DirectiveRecorder {
   private var recordedChanges = 0
   private var displayNames: [ServerID: NameID] = [:]
   private var cutLinks: Set<TestNotes.Link> = []
-  /// The number of the test's changes of links that were already returned as directives.
-  private var recordedLinkChanges = 0
 
   init(symbols: TraceSymbols, headerDialect: SourceDialect) {
     self.symbols = symbols
@@ -33,15 +31,15 @@ struct DirectiveRecorder {
     return NativeDirective(.source, source: source, dialect: dialect)
   }
 
-  mutating func directive(for note: ReadingNote, ofSource source: Int) -> NativeDirective {
-    switch note {
-    case .gap(let location):
+  /// Empty if a reader of the output derives the item again.
+  mutating func directives(for item: TraceItem) -> [NativeDirective] {
+    switch item {
+    case .gap(let input, let location):
+      let source = number(ofSource: input)
       dialects[source, default: headerDialect].noteGap(at: location)
-      return NativeDirective(.gap, source: source, [.at: location])
-    case .assumedStart(let location): return NativeDirective(.assumedStart, source: source, [.at: location])
-    case .unread(let reason): return NativeDirective(.unread, [.reason: reason])
-    case .unreadElection(let location):
-      return NativeDirective(.unreadElection, source: source, [.at: location])
+      return NativeDirective.all(for: .gap(source: source, location: location), symbols)
+    case .declaration([], .order) where sources.count > 1: return []
+    case .declaration, .note: return NativeDirective.all(for: item, symbols)
     }
   }
 
@@ -86,16 +84,6 @@ struct DirectiveRecorder {
     if case .serverNamed(let name) = event.kind { displayNames[symbols.canonical(event.server)] = name }
   }
 
-  /// The directives for the links that the test has changed before an event.
-  mutating func linkDirectives(before event: TraceEvent) -> [NativeDirective] {
-    let count = symbols.run.linkChangeCount(before: event.position, from: recordedLinkChanges)
-    guard count > recordedLinkChanges else { return [] }
-    var links = cutLinks
-    symbols.run.testNotes.apply(changes: recordedLinkChanges..<count, to: &links)
-    recordedLinkChanges = count
-    return directives(cutting: links)
-  }
-
   /// The directives after which exactly these links are cut.
   mutating func directives(cutting links: Set<TestNotes.Link>) -> [NativeDirective] {
     defer { cutLinks = links }
@@ -106,24 +94,6 @@ struct DirectiveRecorder {
   private func directives(for links: Set<TestNotes.Link>, state: String) -> [NativeDirective] {
     let ends = links.map { (symbols.legibleName($0.source), symbols.legibleName($0.destination)) }
     return ends.sorted(by: <).map { NativeDirective(.link, [.server: $0.0, .other: $0.1, .state: state]) }
-  }
-
-  /// The directives for what a recorder had noted when its test ended.
-  mutating func testDirectives() -> [NativeDirective] {
-    let notes = symbols.run.testNotes
-    var directives = notes.unrecorded.map { NativeDirective(.unrecorded, [.reason: $0]) }
-    directives += self.directives(cutting: notes.cutLinks)
-    // Only the end of a test's output shows that its runs may be mixed, so that their division was a guess.
-    if !symbols.run.mixedRuns.isEmpty {
-      var dialect = dialects[0] ?? headerDialect
-      dialect.isGuess = true
-      directives += directive(for: dialect, ofSource: 0).asList
-    }
-    if notes.isUnreliable { directives.append(NativeDirective(.network, [.state: "unreliable"])) }
-    if let (name, reason) = notes.failure {
-      directives.append(NativeDirective(.testFailed, [.name: name, .reason: reason]))
-    }
-    return directives
   }
 
   /// The directives for the display names that no event gives.

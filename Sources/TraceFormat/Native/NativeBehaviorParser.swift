@@ -1,4 +1,4 @@
-/// Parses the directives `behavior` and `state` into the behaviors of the symbols.
+/// Parses the directives `behavior` and `state`.
 ///
 /// After the events of a model, each group has one `behavior`, and then one `state` per state.
 /// `Documentation/trace-format.schema.json` lists their keys. These need an explanation:
@@ -17,7 +17,7 @@ struct NativeBehaviorParser {
   private let file: FileID
   private var values: NativeEventParser
   private var events: NativeEventParser
-  private var recorder: BehaviorRecorder
+  private(set) var recorder: BehaviorRecorder
   /// The group of the latest behavior, to which the following states belong.
   private var group: GroupID?
 
@@ -37,7 +37,7 @@ struct NativeBehaviorParser {
     case "behavior": try readBehavior(line)
     case "state":
       let state = try state(line, number: number)
-      guard let group, state.number > values.symbols.run.behaviors[group]?.states.last?.number ?? -1 else {
+      guard let group, state.number > recorder.behaviors[group]?.states.last?.number ?? -1 else {
         throw NativeScanner.malformed(
           "state \(state.number)", expected: "states in increasing order, after their \"behavior\"")
       }
@@ -91,7 +91,7 @@ struct NativeBehaviorParser {
     if seen.contains(.unreadMembership) { behavior.unreadMembership = unread }
     if let loop { behavior.ending = .loop(toState: loop, action) }
     recorder.begin(group)
-    values.symbols.run.behaviors[group] = behavior
+    recorder.behaviors[group] = behavior
     self.group = group
   }
 

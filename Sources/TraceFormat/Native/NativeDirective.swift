@@ -3,8 +3,11 @@
 /// `Documentation/TraceFormat.md` defines the directives that a recorder writes. Only raft-trace writes these:
 ///
 /// - `source`: the input with this number has this dialect from here on. A `gap` with `at` makes its input incomplete.
+/// - `declaration`, `voters`, `voterCount`, `configuration`, `mixedRuns`, `unreadSteps`, `skippedLeader`, `ignoredDecrease`: a `TraceItem`
+///   or the `Note` of that name. A `configuration` without `servers` withdraws the earlier one.
 /// - `unreadElection`: election lines were not read or commands not compared, so the trace cannot conform.
-/// - `assumedStart`: a restart was assumed.
+/// - `assumedStart`: a restart was assumed. `testPassed`: a tester's output shows that the run's test passed.
+/// - `runnerFailed`, `runnerPassed`: a failure that a test runner has printed, and the number of its tests that passed.
 /// - `unread`: some input was unreadable, so `check` exits with 65 unless it finds a violation.
 /// - `sameServer`: the server is called `other` from here on. `alias`: its peers know it by this name.
 /// - `ambiguous`: two servers used one name, so their lines prove no violation. `displayName`: a server's name in reports.
@@ -20,7 +23,10 @@
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
     case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName,
-      reversed, tied, unordered, serverLogs, link, network, testFailed, unrecorded
+      reversed, tied, unordered, serverLogs, link, network, testFailed, testPassed, unrecorded
+    case declaration, voters, voterCount, configuration, mixedRuns, unreadSteps, skippedLeader,
+      ignoredDecrease
+    case runnerFailed, runnerPassed
 
     fileprivate var required: [DirectiveKey] {
       switch self {
@@ -34,6 +40,11 @@ struct NativeDirective: Equatable {
       case .alias: [.server, .name]
       case .displayName: [.server]
       case .reversed, .tied, .unordered: [.file]
+      case .declaration, .configuration, .unreadSteps, .ignoredDecrease, .testPassed: []
+      case .voters: [.servers]
+      case .voterCount, .runnerPassed: [.count]
+      case .runnerFailed: [.name, .at]
+      case .mixedRuns, .skippedLeader: [.at]
       }
     }
 
@@ -43,8 +54,13 @@ struct NativeDirective: Equatable {
       case .gap, .assumedStart, .unreadElection: [.source, .at]
       case .displayName: [.name]
       case .testFailed: [.reason]
+      case .declaration: [.granted, .denied]
+      case .configuration: [.group, .servers]
+      case .mixedRuns: [.group]
+      case .runnerFailed: [.reason, .group]
       case .unread, .sameServer, .alias, .ambiguous, .reversed, .tied, .unordered, .serverLogs, .link,
-        .network, .unrecorded:
+        .network, .unrecorded, .voters, .voterCount, .unreadSteps, .skippedLeader, .ignoredDecrease,
+        .testPassed, .runnerPassed:
         []
       }
     }
@@ -56,6 +72,10 @@ struct NativeDirective: Equatable {
   var kind: Kind
   var source = 0
   var dialect: SourceDialect?
+  var granted: Needs = []
+  var denied: Needs = []
+  var count: Int?
+  var servers: [String] = []
   /// The keys whose values are strings.
   var strings: [DirectiveKey: String] = [:]
 
@@ -85,7 +105,11 @@ struct NativeDirective: Equatable {
       case .directive: kind = try scanner.word(of: Self.kinds, line)
       case .source: source = try scanner.smallNumber(line)
       case .dialect: dialect = try NativeHeader.dialect(&scanner, line)
-      case .server, .other, .name, .file, .reason, .at, .state:
+      case .granted: granted = try Self.needs(&scanner, line)
+      case .denied: denied = try Self.needs(&scanner, line)
+      case .count: count = try Self.count(&scanner, line)
+      case .servers: servers = try Self.servers(&scanner, line)
+      case .group, .server, .other, .name, .file, .reason, .at, .state:
         strings[key] = try scanner.string(line).text(in: line)
       }
     }
@@ -97,12 +121,44 @@ struct NativeDirective: Equatable {
       throw NativeScanner.malformed(
         "the state \"\(ReadingError.escape(state))\"", expected: kind.states.joined(separator: " or "))
     }
+    if kind.required.contains(.at), place == nil {
+      throw NativeScanner.malformed(
+        ReadingError.quote(strings[.at] ?? ""), expected: "a location such as \"n1.log:118\"")
+    }
     let allowed = [.directive] + kind.required + kind.optional
     if let stray = DirectiveKey.allCases.first(where: { seen.contains($0) && !allowed.contains($0) }) {
       throw NativeScanner.malformed(
         "the key \"\(stray.name)\" in \"\(kind.rawValue)\"",
         expected: allowed.map(\.name).joined(separator: ", "))
     }
+  }
+
+  private static func needs(_ scanner: inout NativeScanner, _ line: Span<UInt8>) throws(ReadingError) -> Needs
+  {
+    var needs: Needs = []
+    try scanner.enterArray(line)
+    while try scanner.nextElement(line) { needs.formUnion(try scanner.word(of: needNames, line)) }
+    return needs
+  }
+
+  private static func count(_ scanner: inout NativeScanner, _ line: Span<UInt8>) throws(ReadingError)
+    -> Int
+  {
+    let count = try scanner.number(line)
+    guard count > 0 else { throw NativeScanner.malformed("a count of 0", expected: "at least one") }
+    return Int(clamping: count)
+  }
+
+  private static func servers(_ scanner: inout NativeScanner, _ line: Span<UInt8>) throws(ReadingError)
+    -> [String]
+  {
+    var names: [String] = []
+    try scanner.enterArray(line)
+    while try scanner.nextElement(line) { names.append(try scanner.string(line).text(in: line)) }
+    guard !names.isEmpty, Set(names).count == names.count else {
+      throw NativeScanner.malformed("no server, or one twice", expected: "each voter once")
+    }
+    return names
   }
 
   func write(to json: inout JSONWriter) {
@@ -115,10 +171,17 @@ struct NativeDirective: Equatable {
       json.key(text: key.name)
       json.value(value)
     }
+    if !granted.isEmpty { json.member("granted", verbatim: Self.names(of: granted)) }
+    if !denied.isEmpty { json.member("denied", verbatim: Self.names(of: denied)) }
+    json.member("count", count)
+    if !servers.isEmpty { json.member("servers", verbatim: servers) }
     json.endObject()
     json.newline()
   }
 
+  private static func names(of all: Needs) -> [String] { needs.filter { all.contains($0.need) }.map(\.name) }
+
+  private static let needNames = NativeVocabulary<Needs>("a declaration", needs.map { ($0.name, $0.need) })
   private static let keys = DirectiveKey.vocabulary
   private static let kinds = NativeVocabulary<Kind>("a directive", of: Kind.allCases)
 }

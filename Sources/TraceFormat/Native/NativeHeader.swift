@@ -125,7 +125,8 @@ struct NativeHeader: Hashable {
       case .mixesClusters: dialect.mixesClusters = try scanner.boolean(line)
       case .isGuess: dialect.isGuess = try scanner.boolean(line)
       case .isExcerpt: if try scanner.boolean(line) { dialect.isExcerpt = true }
-      case .isPrinted: dialect.isDrafted = try scanner.boolean(line)
+      case .isPrinted: dialect.defaults = try scanner.boolean(line) ? .ofPrints : .ofRecords
+      case .isMapped: dialect.isFromUnknownSystem = try scanner.boolean(line)
       case .isOrdered: dialect.isOrdered = try scanner.boolean(line)
       case .showsMessages: dialect.showsMessages = try scanner.boolean(line)
       case .divergences: dialect.divergences = try divergenceSet(&scanner, line)
@@ -152,7 +153,8 @@ struct NativeHeader: Hashable {
       json.member("coverage", verbatim: isExcerpt ? Self.excerpt : dialect.coverage.rawValue)
     }
     if dialect.isExcerpt, !isExcerpt { json.member("isExcerpt", true) }
-    if dialect.isDrafted { json.member("isPrinted", true) }
+    if dialect.defaults == .ofPrints { json.member("isPrinted", true) }
+    if dialect.isFromUnknownSystem { json.member("isMapped", true) }
     if dialect.isOrdered { json.member("isOrdered", true) }
     if dialect.showsMessages { json.member("showsMessages", true) }
     if !dialect.divergences.isEmpty {

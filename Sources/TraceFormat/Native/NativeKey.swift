@@ -77,7 +77,8 @@ enum HeaderKey: UInt8, NativeKey {
 
 /// The keys of a directive, in the order in which they are written.
 enum DirectiveKey: UInt8, NativeKey {
-  case directive, source, dialect, server, other, name, file, reason, at, state
+  case directive, source, dialect, group, server, other, name, file, reason, at, state
+  case granted, denied, count, servers
 
   static var title: String { "a key of a directive" }
 }
@@ -123,7 +124,7 @@ enum ActionKey: UInt8, NativeKey {
 /// The keys of the header's dialect.
 enum DialectKey: UInt8, NativeKey {
   case durability, configurationUse, isComplete, reusesIdentities, mixesClusters, isOrdered, showsMessages
-  case divergences, coverage, isGuess, isExcerpt, isPrinted
+  case divergences, coverage, isGuess, isExcerpt, isPrinted, isMapped
 
   static var title: String { "a key of the dialect" }
 }

@@ -17,10 +17,11 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
     guard isIntact else { return false }
     let dialect = directives.dialect
     let isOriginal = directives.latestEvent?.file == file && !dialect.isGuess
-    return dialect.isReadAsWritten || isOriginal && tally.badLines == 0 && dialect.coverage != .partial
+    let lacksNoLine = tally.badLines == 0 && dialect.coverage != .partial
+    return dialect.needs[.everyChange] == .suggested || isOriginal && lacksNoLine
   }
   var hasSeveralServers: Bool { runs.hasSeveralServers }
-  package var section: TraceSection { directives.section }
+  package var section: Int { directives.section }
   package private(set) var tally = ReadingTally()
   /// The program that wrote the trace, if its header names one.
   package private(set) var producer: String?
@@ -30,7 +31,8 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
   private let lines: LineReader
   private let file: FileID
   private var parser: NativeEventParser
-  @Indirect private var behaviors: NativeBehaviorParser
+  @Indirect private var behaviorParser: NativeBehaviorParser
+  package var behaviors: [GroupID: CheckedBehavior] { behaviorParser.recorder.behaviors }
   /// Nil until the first directive about a log.
   @Indirect private var logParser: NativeLogParser?
   /// The logs that the trace was converted from.
@@ -64,14 +66,13 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
     file = symbols.file(lines.name)
     directives = DirectiveInterpreter(symbols: symbols)
     directives.headerDialect = .undeclared
-    behaviors = NativeBehaviorParser(symbols: symbols, file: file)
+    behaviorParser = NativeBehaviorParser(symbols: symbols, file: file)
     parser = NativeEventParser(symbols: symbols, file: file)
     steps = SortedSteps(symbols: symbols)
     directives.latestEvent = SourcePosition(file: file, line: 0)
   }
 
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    directives.section.notes = []
     let start = events.count
     defer {
       if events.count > start, let last = events.last {
@@ -81,13 +82,10 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
     }
     switch pending.take() {
     case .event(let event, let source):
-      directives.section.source = source
+      directives.section = source
       events.append(event)
       acceptLast(of: events)
     case .directive(let directive, let line):
-      // The lines that `at` cites need not rise, so an earlier event could seem to follow this change.
-      let followsCitedLine = directives.latestEvent?.file != file
-      if directive.kind == .link, followsCitedLine { symbols.gate.waitForAnalyses() }
       if directive.kind == .gap { states = ChangedStates() }
       directives.apply(directive, line: line, tally: &tally)
       return true
@@ -109,6 +107,8 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
       return true
     }
   }
+
+  package mutating func takeItems() -> [TraceItem] { directives.takeItems() }
 
   /// Returns false if no line is left.
   private mutating func readLines(into events: inout [TraceEvent], upTo count: Int) throws(ReadingError)
@@ -192,7 +192,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
       return tally.linesWithoutEvents += 1
     }
     if parser.change != nil || !states.isEmpty { try completeState(ofLast: &events) }
-    guard parser.source == section.source else {
+    guard parser.source == section else {
       return pending = .event(events.removeLast(), source: parser.source)
     }
     acceptLast(of: events)
@@ -223,7 +223,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
   }
 
   private mutating func readDirective(_ line: Span<UInt8>, number: Int) throws(ReadingError) {
-    if try behaviors.read(line, number: number) { return tally.linesWithoutEvents += 1 }
+    if try behaviorParser.read(line, number: number) { return tally.linesWithoutEvents += 1 }
     guard NativeLogParser.reads(line) else {
       return pending = .directive(try NativeDirective(line), line: number)
     }
@@ -264,7 +264,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
   private mutating func noteIntactness(of header: NativeHeader) {
     guard isIntact, !header.isIntact else { return }
     isIntact = false
-    symbols.run.testNotes.unrecorded.append(TestNotes.failedWrite)
+    directives.items.append(.note(.unrecorded(reason: TestNotes.failedWrite)))
   }
 
   /// Adds the file and the line to an error, and counts it.

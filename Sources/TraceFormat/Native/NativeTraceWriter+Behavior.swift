@@ -1,14 +1,11 @@
 /// Writes the directives `behavior` and `state`.
 extension NativeTraceWriter {
-  /// Writes the behaviors of a model after their events; by default those of the symbols.
-  package mutating func writeRun(behaviors: [GroupID: CheckedBehavior]? = nil) {
+  /// Writes the behaviors of a model after their events.
+  package mutating func write(behaviors: [GroupID: CheckedBehavior]) {
     // A variable that is missing limits the verdict on any kind of run.
-    let lacksParts = symbols.run.behaviors.values.contains { !$0.missingParts.isEmpty }
-    guard symbols.run.kind == .model || lacksParts else { return }
-    for (group, behavior) in (behaviors ?? symbols.run.behaviors).sorted(by: {
-      $0.key.rawValue < $1.key.rawValue
-    }
-    ) {
+    let lacksParts = behaviors.values.contains { !$0.missingParts.isEmpty }
+    guard kind == .model || lacksParts else { return }
+    for (group, behavior) in behaviors.sorted(by: { $0.key < $1.key }) {
       write(behavior, of: group)
       for state in behavior.states { write(state: state) }
     }

@@ -40,7 +40,7 @@ extension NativeTraceWriter {
     write("durableIndex", observation.durableIndex)
     write("snapshotIndex", observation.snapshotIndex)
     write("stateHash", observation.stateHash)
-    if !symbols.run.guessesVoters { write("configuration", observation.configuration) }
+    write("configuration", observation.configuration)
     if let log { writeLog(log, snapshotIndex: observation.snapshotIndex.value ?? .zero) }
     json.endObject()
   }

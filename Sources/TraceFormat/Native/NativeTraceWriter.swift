@@ -19,11 +19,16 @@ public struct NativeTraceWriter {
   private var source = 0
   /// The numbers of the unordered parts of files, in the order of their first appearance.
   private var parts: [FileID: Int] = [:]
-  private var promisedVoters = PromisedVoters()
   /// Whether batches are being written, which `finish` must end.
   private var expectsBatches = false
   /// The logs that the events came from, which are written after them.
   private var logs: [KeptLog] = []
+  /// The behaviors that the events were derived from, which are also written after them.
+  private var behaviors: [GroupID: CheckedBehavior] = [:]
+  /// Nil until an item gives it.
+  private(set) var kind: RunKind?
+  /// The header with its number of bytes, as long as it can still get the kind of the run.
+  private var bufferedHeader: (header: NativeHeader, length: Int)?
 
   /// Begins a trace with its header.
   ///
@@ -31,24 +36,12 @@ public struct NativeTraceWriter {
   public init(
     symbols: TraceSymbols, dialect: SourceDialect, producer: String? = nil, fileName: String? = nil
   ) {
-    self.init(
-      symbols: symbols, dialect: dialect, producer: producer, fileName: fileName,
-      declaresKind: !symbols.run.behaviors.isEmpty)
-  }
-
-  /// - Parameter declaresKind: whether the header has the kind of the run even if the dialect implies it.
-  package init(
-    symbols: TraceSymbols, dialect: SourceDialect, producer: String? = nil, fileName: String? = nil,
-    declaresKind: Bool
-  ) {
     self.symbols = symbols
     file = fileName.map { symbols.file($0) }
     recorder = DirectiveRecorder(symbols: symbols, headerDialect: dialect)
-    var header = NativeHeader(dialect: dialect, producer: producer)
-    if symbols.run.kind != RunKind(impliedBy: dialect) || declaresKind {
-      header.kind = symbols.run.kind
-    }
+    let header = NativeHeader(dialect: dialect, producer: producer)
     header.write(to: &json)
+    bufferedHeader = (header, json.bytes.count)
   }
 
   /// The number of buffered bytes.
@@ -57,6 +50,7 @@ public struct NativeTraceWriter {
   /// Removes and returns the buffered bytes.
   public mutating func takeBytes() -> [UInt8] {
     let bytes = json.bytes
+    bufferedHeader = nil
     json.bytes = []
     json.bytes.reserveCapacity(min(bytes.count + bytes.count / 8, 1 << 21))
     return bytes
@@ -64,11 +58,7 @@ public struct NativeTraceWriter {
 
   public mutating func write(_ event: TraceEvent) {
     recorder.note(event)
-    if let shown = promisedVoters.adding(to: event, symbols) {
-      writeObject(of: shown)
-    } else {
-      writeObject(of: event)
-    }
+    writeObject(of: event)
     endLine()
   }
 
@@ -108,9 +98,14 @@ public struct NativeTraceWriter {
   package mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) {
     expectsBatches = true
     writeIdentityChanges()
+    // Whether an item is written may depend on the number of sources.
+    if !events.isEmpty { source = recorder.number(ofSource: batch.source) }
+    write(items: batch.items.filter(\.precedesEvents))
     if !events.isEmpty { write(events, ofSource: batch.source, dialect: batch.dialect) }
-    for (source, note) in batch.notes { write(note, ofSource: source) }
+    write(items: batch.items.filter { !$0.precedesEvents })
     if !batch.logs.isEmpty { logs = batch.logs }
+    // The header must not depend on when the buffer is drained.
+    if !events.isEmpty { bufferedHeader = nil }
   }
 
   /// Ends a trace that was written in batches with the display names that no event gives, the errors of logs, and a model's states.
@@ -118,12 +113,11 @@ public struct NativeTraceWriter {
     guard expectsBatches else { return }
     expectsBatches = false
     writeDisplayNames()
-    writeTestNotes()
-    let isDiagnosed = symbols.run.kind == .cluster && !logs.isEmpty && !logs.contains(where: \.lacksCauses)
+    let isDiagnosed = kind == .cluster && !logs.isEmpty && !logs.contains(where: \.lacksCauses)
     if isDiagnosed {
       for log in logs { write(log) }
     }
-    writeRun()
+    write(behaviors: behaviors)
   }
 
   package mutating func write(
@@ -131,17 +125,29 @@ public struct NativeTraceWriter {
   ) {
     source = recorder.number(ofSource: input)
     declare(dialect, ofSource: source)
-    let writesLinks = expectsBatches && symbols.run.hasLinkChanges
-    guard writesLinks else { return write(events) }
-    for event in events {
-      for directive in recorder.linkDirectives(before: event) { write(directive) }
-      write(event)
+    write(events)
+  }
+
+  package mutating func write(items: [TraceItem]) {
+    for item in items {
+      switch item {
+      case .note(.kind(let kind, let isDeclared)): note(kind, isDeclared: isDeclared)
+      case .note(.behavior(let behavior, let group)): behaviors[group] = behavior
+      default: for directive in recorder.directives(for: item) { write(directive) }
+      }
     }
   }
 
-  package mutating func write(_ note: ReadingNote, ofSource input: Int) {
-    let source = recorder.number(ofSource: input)
-    write(recorder.directive(for: note, ofSource: source))
+  /// Puts the kind of the run into the header, unless the dialect implies it or the header can no longer change.
+  mutating func note(_ kind: RunKind, isDeclared: Bool) {
+    self.kind = kind
+    guard let buffered = bufferedHeader else { return }
+    var header = buffered.header
+    header.kind = isDeclared || kind != RunKind(impliedBy: header.dialect) ? kind : nil
+    var line = JSONWriter()
+    header.write(to: &line)
+    json.bytes.replaceSubrange(..<buffered.length, with: line.bytes)
+    bufferedHeader = (header, line.bytes.count)
   }
 
   /// Writes what a verdict needs to know about the servers and files of a few events, before those are written.
@@ -167,10 +173,6 @@ public struct NativeTraceWriter {
 
   mutating func writeIdentityChanges() {
     for directive in recorder.identityDirectives() { write(directive) }
-  }
-
-  mutating func writeTestNotes() {
-    for directive in recorder.testDirectives() { write(directive) }
   }
 
   mutating func writeDisplayNames() {

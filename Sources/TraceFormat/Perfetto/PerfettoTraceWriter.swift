@@ -5,6 +5,7 @@
 /// last member, `otherData`, describes the time base.
 package struct PerfettoTraceWriter: TraceWriter {
   let symbols: TraceSymbols
+  private var hasGuesses = false
   var json = JSONWriter()
 
   /// The dialect of the events that are being written.
@@ -56,8 +57,13 @@ package struct PerfettoTraceWriter: TraceWriter {
   }
 
   package mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+    write(items: batch.items)
     dialect = batch.dialect
     write(events)
+  }
+
+  package mutating func write(items: [TraceItem]) {
+    if items.contains(.note(.guessed)) { hasGuesses = true }
   }
 
   package mutating func finish() {
@@ -94,7 +100,7 @@ package struct PerfettoTraceWriter: TraceWriter {
     drawn.append(server)
     let name = prefix(of: key.group) + self.name(of: key.server)
     writeMetadata(
-      "process_name", server.process, thread: 0, name: name + (symbols.hasGuesses ? " (guessed)" : "")
+      "process_name", server.process, thread: 0, name: name + (hasGuesses ? " (guessed)" : "")
     )
     for thread in PerfettoServer.Thread.allCases {
       writeMetadata("thread_name", server.process, thread: thread.rawValue, name: "\(thread)")

@@ -15,8 +15,8 @@ final class BatchPipeline {
     var weight = 0
     let analyses = DispatchGroup()
 
-    func pass(to analysis: TraceInput.Analysis) {
-      for i in batches.indices { analysis(events[i], batches[i]) }
+    func pass(to stage: TraceInput.Stage) -> [TraceInput.Sequel] {
+      batches.indices.compactMap { stage(events[$0], batches[$0]) }
     }
 
     func removeAll() {
@@ -28,7 +28,8 @@ final class BatchPipeline {
   private static let parcelWeight = 1024
   private static let parcelCount = 4
 
-  private let analyses: [(run: TraceInput.Analysis, queue: DispatchQueue)]
+  private let analyses: [(run: TraceInput.Stage, queue: DispatchQueue)]
+  private let sequelQueue = DispatchQueue(label: "raft-trace.sequel")
   private let parcels = (0..<parcelCount).map { _ in Parcel() }
   /// The number of the parcel that is being filled.
   private var current = 0
@@ -36,7 +37,7 @@ final class BatchPipeline {
   /// Whether `drain()` is running an analysis, which calls `drain()` again if it adds a symbol.
   private var isDraining = false
 
-  init(_ analyses: [TraceInput.Analysis]) {
+  init(_ analyses: [TraceInput.Stage]) {
     self.analyses = analyses.map { ($0, DispatchQueue(label: "raft-trace.analysis")) }
   }
 
@@ -65,7 +66,7 @@ final class BatchPipeline {
     isDraining = true
     // Batch by batch, because an analysis on this thread may change the symbols that the next one sees.
     for i in parcel.batches.indices {
-      for analysis in analyses { analysis.run(parcel.events[i], parcel.batches[i]) }
+      for analysis in analyses { analysis.run(parcel.events[i], parcel.batches[i])?() }
     }
     parcel.removeAll()
     isDraining = false
@@ -74,7 +75,11 @@ final class BatchPipeline {
   private func send(_ parcel: Parcel) {
     for (run, queue) in analyses {
       nonisolated(unsafe) let run = run
-      queue.async(group: parcel.analyses) { parcel.pass(to: run) }
+      queue.async(group: parcel.analyses) { [sequelQueue] in
+        nonisolated(unsafe) let sequels = parcel.pass(to: run)
+        guard !sequels.isEmpty else { return }
+        sequelQueue.async(group: parcel.analyses) { for sequel in sequels { sequel() } }
+      }
     }
     mayBeRunning = true
     current = (current + 1) % parcels.count
@@ -86,21 +91,26 @@ final class BatchPipeline {
 extension TraceInput {
   /// Processes one batch; it may look up symbols, but change them only for client events.
   package typealias Analysis = (_ events: [TraceEvent], _ batch: Batch) -> Void
+  /// An analysis that hands on some of its work; the sequels run in the order of their batches, on a further thread.
+  package typealias Stage = (_ events: [TraceEvent], _ batch: Batch) -> Sequel?
+  package typealias Sequel = () -> Void
 
   /// Reads the input to its end and passes each batch to the analyses, with the same outcome for any number of threads.
   ///
   /// The positions of the events have their times.
-  package mutating func forEachBatch(passTo analyses: [Analysis], usesThreads: Bool) {
-    let pipeline = BatchPipeline(analyses)
+  package mutating func forEachBatch(passTo analyses: [Analysis], and stage: Stage? = nil, usesThreads: Bool)
+  {
+    let plain = analyses.map { analysis -> Stage in
+      { events, batch in
+        analysis(events, batch)
+        return nil
+      }
+    }
+    let pipeline = BatchPipeline(stage.asList + plain)
     let gate = symbols.gate
     sizeWatch = SizeWatch(options.sizeLimit)
     gate.wait = pipeline.drain
-    let semaphore = DispatchSemaphore(value: 1)
-    gate.lock = (acquire: { semaphore.wait() }, release: { semaphore.signal() })
-    defer {
-      gate.wait = nil
-      gate.lock = nil
-    }
+    defer { gate.wait = nil }
     var events: [TraceEvent] = []
     // Another thread cannot reuse this one's memory, so the threads start only after as many events as have waited.
     var waited = 0

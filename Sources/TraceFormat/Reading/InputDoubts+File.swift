@@ -5,15 +5,12 @@ extension InputDoubts {
     let file = input.files[number]
     let source = input.sources[number]
     if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
-    skippedLeaderLines[file.name] = file.tally.skippedLeaderLine
-    hasIgnoredDecrease = file.tally.ignoredDecreaseLine != nil
     separateScopes = input.aliases.separateScopes
     if file.format.isPrinted { considerPrints(file, in: input) }
     guard let mapping = file.format.mapping else {
       if !source.convertedOrder.doubts.isEmpty { placesOfLogs[number] = source.convertedOrder.doubts.places }
       return
     }
-    if !mapping.isFromKnownSystem { logsOfUnknownSystems = [file.name] }
     if let errors = (source.reader as? any ErrorKeepingReader)?.loggedErrors {
       logEnds = [errors.first?.position, errors.last?.position].compactMap { $0 }
     }

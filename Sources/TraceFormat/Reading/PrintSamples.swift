@@ -2,13 +2,18 @@
 struct PrintSamples {
   /// What the user states about the fields of the program's records.
   let options: RecordOptions
+  private let hasDeclaredVoters: Bool
   private var printedStates: [String: PrintedStates] = [:]
   private var unknownLogs: [String: UnknownLogs] = [:]
 
-  init(options: RecordOptions) { self.options = options }
+  init(_ reading: ReadingOptions) {
+    options = reading.table.records
+    hasDeclaredVoters = reading.voters != nil
+  }
 
   mutating func states(named name: String, statedBy mapping: LogMapping?) -> PrintedStates {
     let states = printedStates[name] ?? PrintedStates(mapping, options: options)
+    states.hasDeclaredVoters = hasDeclaredVoters
     printedStates[name] = states
     return states
   }

@@ -51,7 +51,18 @@ public struct TraceInput {
   private var hasDecided = false
   private var latestFile = 0
   /// The kind of run that the files show.
-  private var kind: RunKind?
+  private var shownKind: RunKind?
+  /// The kind of the run, as far as the options and the lines so far decide it.
+  var kind = RunKind.cluster
+  private(set) var declaresKind = false
+  /// Whether any source so far is read by a guess.
+  package private(set) var hasGuesses = false
+  /// The latest `Note.kind` that was handed on.
+  private var toldKind: Note?
+  /// The latest batch that has gone into the stage.
+  private var stagedBatch: Batch?
+  /// The items that `tell` has handed on.
+  private(set) var told: Set<TraceItem> = []
 
   /// The reading state of the file at the same index in `files`.
   struct Source {
@@ -69,6 +80,8 @@ public struct TraceInput {
     var hasEnded = false
     /// Whether any batch so far had a dialect with `isOrdered`.
     var wasOrdered = false
+    /// Whether any event so far had a dialect with `isGuess`.
+    var hasGuessedEvents = false
     /// The lines of a trace that could not be parsed and are about elections.
     var unread = UnreadElectionLines()
     /// The file that follows this one in a log of several files.
@@ -117,7 +130,7 @@ public struct TraceInput {
     let format = options.format
     let table = options.table
     aliases = ServerAliases(symbols: symbols)
-    samples = PrintSamples(options: options.table.records)
+    samples = PrintSamples(options)
     stage = LifetimeStage(symbols: symbols)
     commands = CommandStage(symbols: symbols)
     declarations = DeclarationStage(options, symbols: symbols)
@@ -186,7 +199,7 @@ public struct TraceInput {
     self.options = options
     self.symbols = symbols
     aliases = ServerAliases(symbols: symbols)
-    samples = PrintSamples(options: options.table.records)
+    samples = PrintSamples(options)
     commands = CommandStage(symbols: symbols)
     declarations = DeclarationStage(options, symbols: symbols)
     sourceCount = fileMaximum
@@ -215,22 +228,16 @@ public struct TraceInput {
   mutating func open(_ lines: LineReader, _ format: InputFormat, like probe: LineReader? = nil) {
     files.append(File(name: lines.name, format: format))
     if format.mapping != nil { symbols.noteServerLogs() }
-    if format.mapping?.isFromKnownSystem == false { symbols.run.hasUnknownSystem = true }
     lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
     if lines.unwrapping.isReversed, format.mapping == nil { symbols.noteTurned(symbols.file(lines.name)) }
     let reader = reader(of: lines, format)
+    if format.mapping != nil, reader.dialect.isGuess { hasGuesses = true }
     let own = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)
-    kind = own?.joined(with: kind) ?? kind
-    symbols.run.kind = options.kind ?? kind ?? .cluster
-    if options.kind != nil || RunKind.isDeclared(in: probe ?? lines, format) {
-      symbols.run.declaresKind = true
-    }
-    symbols.run.trustsGuess = options.trustsGuess
-    symbols.run.voters = options.voters
-    if options.hasPassed { symbols.run.testNotes.hasPassed = true }
-    symbols.run.declaresEveryStep = options.declaresEveryStep
+    shownKind = own?.joined(with: shownKind) ?? shownKind
+    kind = options.kind ?? shownKind ?? .cluster
+    if options.kind != nil || RunKind.isDeclared(in: probe ?? lines, format) { declaresKind = true }
     sources.append(
       Source(
         lines: lines, reader: reader, kind: own, isNative: reader is NativeTraceReader,
@@ -249,6 +256,9 @@ public struct TraceInput {
 
   /// The stated lines that no line has matched so far.
   package var unmatchedPatterns: [LinePattern] { samples.unmatchedPatterns }
+
+  /// Whether its options let guessed events give a verdict.
+  package var trustsGuess: Bool { options.trustsGuess }
 
   /// Whether the reading stopped at the limit on groups or terms.
   package var exceedsSizeLimit: Bool { sizeWatch?.isExceeded == true }
@@ -278,6 +288,8 @@ public struct TraceInput {
       dialect.isComplete = dialect.isComplete && sources[file].isNative
     }
     if sources[file].lines.unwrapping.hasSeveralSources { dialect.isOrdered = false }
+    if files[file].format.mapping?.isFromKnownSystem == false { dialect.isFromUnknownSystem = true }
+    if kind == .model, dialect.defaults == .ofRecords { dialect.defaults = .ofModels }
     return options.overriding(dialect)
   }
 
@@ -294,8 +306,8 @@ public struct TraceInput {
     package internal(set) var dialect = SourceDialect()
     /// Whether an unreadable line, which could have been anything including a restart, follows the events.
     package internal(set) var endsInGap = false
-    /// What happened after the events, with the source that it affects.
-    package internal(set) var notes: [(source: Int, note: ReadingNote)] = []
+    /// The declarations, gaps and notes that come with the events.
+    package internal(set) var items: [TraceItem] = []
     /// What limits the verdict; the last batch of each file has it.
     package internal(set) var doubts = InputDoubts()
     /// The logs of the whole input; its last batch has them.
@@ -321,7 +333,19 @@ public struct TraceInput {
   ///
   /// - Returns: where they come from, or nil when all files have ended.
   package mutating func read(into events: inout [TraceEvent]) -> Batch? {
-    declarations == nil ? readCompared(into: &events) : readDeclared(into: &events)
+    let batch = declarations == nil ? readCompared(into: &events) : readDeclared(into: &events)
+    return batch.map { describingRun($0) }
+  }
+
+  /// Adds what is new about the whole run, so that a batch which has waited profits from the lines behind it.
+  private mutating func describingRun(_ batch: Batch) -> Batch {
+    var batch = batch
+    if hasGuesses { tell(.note(.guessed), in: &batch) }
+    let note = Note.kind(kind, isDeclared: declaresKind)
+    guard note != toldKind else { return batch }
+    toldKind = note
+    batch.items.insert(.note(note), at: 0)
+    return batch
   }
 
   /// Appends the next events whose printed commands have been compared.
@@ -344,13 +368,13 @@ public struct TraceInput {
     let start = events.count
     guard var batch = readUnplaced(into: &events) else { return nil }
     _ = commands.add(&events, from: start, in: &batch, isPrinted: hasPrintedCommands(batch), mayWait: false)
-    return promised(batch, ofGrowing: events[start...])
+    return describingRun(promised(batch, ofGrowing: events[start...]))
   }
 
   /// Whether a batch's payloads are whatever a program prints; other formats define theirs.
   private func hasPrintedCommands(_ batch: Batch) -> Bool {
     guard !sources[batch.file].isNative else { return false }
-    return batch.dialect.isFromPrints || sources[batch.file].reader is MaelstromReader
+    return !batch.dialect.needs.grants(.exactCommands) || sources[batch.file].reader is MaelstromReader
       || files[batch.file].format.mapping?.isFromKnownSystem == false
   }
 
@@ -363,19 +387,29 @@ public struct TraceInput {
       }
       let start = events.count
       if let batch = readUnplaced(into: &events) {
+        stagedBatch = batch
         let resets = stage?.resetCount
         let isPlaced = stage?.add(&events, from: start, in: batch) == true
         if stage?.resetCount != resets { sources[latestFile].progress.resets += 1 }
         if isPlaced { return batch }
       } else if hasDecided {
-        stage = nil
+        return batchOfLifetimes()
       } else {
         stage?.finish()
-        symbols.run.lifetimes = stage?.lifetimes ?? ClusterLifetimes()
+        symbols.lifetimeNames = LifetimeNames(stage?.lifetimes ?? ClusterLifetimes())
         hasDecided = true
       }
     }
     return nil
+  }
+
+  /// Ends the stage, with a batch without events that has its decision; nil if there was nothing to decide.
+  private mutating func batchOfLifetimes() -> Batch? {
+    let lifetimes = stage.take()?.lifetimes
+    guard let lifetimes, lifetimes != ClusterLifetimes(), let last = stagedBatch else { return nil }
+    return Batch(
+      file: last.file, source: last.source, dialect: last.dialect, items: [.note(.lifetimes(lifetimes))],
+      namesProcesses: last.namesProcesses, hasWaited: true)
   }
 
   /// Appends the next events as `read` does, but before they have their lifetimes.
@@ -389,35 +423,33 @@ public struct TraceInput {
       sources[next].reader.release(into: &events)
       sources[next].hasEnded = true
     } else {
-      sources[next].behaviors?.exchange(with: symbols)
       fault = readBatch(of: next, into: &events)
-      sources[next].behaviors?.exchange(with: symbols)
       sources[next].behaviors?.regroup(&events, from: start, symbols)
       fault = sizeWatch?.cut(&events, from: start, of: files[next].name, symbols) ?? fault
     }
     let file = sources[next].head ?? next
     var batch = Batch(file: file, source: file)
     if sources[next].isSectioned, let reader = sources[next].reader as? any SectionedReader {
-      let section = reader.section
       batch.namesProcesses = reader.namesProcesses
-      batch.source = number(ofSection: section.source, in: file)
-      if !isStopped { for note in section.notes { take(note, into: &batch) } }
+      batch.source = number(ofSection: reader.section, in: file)
     } else {
       for line in sources[next].reader.tally.assumedStarts.dropFirst(files[next].tally.assumedStarts.count) {
         let location = "\(files[next].name):\(sources[next].lines.unwrapping.line(of: line))"
-        batch.notes.append((file, .assumedStart(location: location)))
+        batch.items.append(.note(.assumedStart(location: location)))
       }
     }
+    for item in sources[next].reader.takeItems() { take(item, into: &batch) }
     if let fault { take(fault, of: next, into: &batch) }
     batch.dialect = currentDialect(of: next)
-    if batch.dialect.isGuess, !symbols.hasGuesses {
-      symbols.hasGuesses = true
+    // A conversion stores a guess that came after all events as a denial.
+    let deniesWording = batch.items.contains(.declaration(denied: .wording))
+    if batch.dialect.isGuess || deniesWording, !hasGuesses {
+      hasGuesses = true
       // A converted guess has the lifetimes of the log that it came from.
       symbols.noteServerLogs()
     }
     files[next].tally = sources[next].reader.tally
-    let followsEvents = sources[next].hasEnded && files[next].tally.events > 0
-    if followsEvents, sources[next].isNative, batch.dialect.isGuess { symbols.run.endsAsGuess = true }
+    if batch.dialect.isGuess, events.count > start { sources[next].hasGuessedEvents = true }
     let copyCount = sources[next].lines.unwrapping.filteredCopyCount
     files[next].tally.lines += copyCount
     files[next].tally.linesWithoutEvents += copyCount
@@ -430,12 +462,13 @@ public struct TraceInput {
     if batch.dialect.isOrdered { sources[next].wasOrdered = true }
     if isUnorderedTrace(next) { symbols.doubtOrder(of: .all, in: symbols.file(files[next].name)) }
     if sources[next].hasEnded {
-      sources[next].behaviors?.publish(in: symbols)
+      batch.items += behaviors(of: next).map(TraceItem.note)
       batch.doubts = InputDoubts(of: next, in: self)
       files[next].logs = keptLogs(of: next)
+      for item in closingItems(of: next, in: batch.dialect) { tell(item, in: &batch) }
     }
     for (name, lines) in batch.doubts.unread where lines.firstCause != .lostInConversion {
-      batch.notes.append((batch.source, .unreadElection(location: "\(name):\(lines.firstLine)")))
+      batch.items.append(.note(.unreadElection(location: "\(name):\(lines.firstLine)")))
     }
     sources[next].progress.advance(past: events.span.extracting(start...))
     symbols.logOwners.note(events[start...])
@@ -447,16 +480,40 @@ public struct TraceInput {
       queue.add(next, at: sources[next].progress)
     }
     if queue.isEmpty {
-      batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) }
+      batch.items += reasonsForUnreadInput.map { .note(.unread(reason: $0)) }
       linkSideLogs()
-      noteLimitsOfPromise()
-      if isPartOfCluster(next) { symbols.run.testNotes.unrecorded.append(TestNotes.dividedCluster) }
+      for item in limitsOfPromise { tell(item, in: &batch) }
+      if isPartOfCluster(next) { tell(.note(.unrecorded(reason: TestNotes.dividedCluster)), in: &batch) }
+      if case let results = runnerResults, results != RunnerResults() {
+        tell(.note(.runnerResults(results)), in: &batch)
+      }
       batch.logs = files.flatMap(\.logs)
     }
-    if queue.isEmpty, symbols.hasGuesses || files.allSatisfy({ $0.format.mapping?.findsLayout == true }) {
-      symbols.run.kind = options.kind ?? kindOfGuess
+    if queue.isEmpty, hasGuesses || files.allSatisfy({ $0.format.mapping?.findsLayout == true }) {
+      kind = options.kind ?? kindOfGuess
     }
     return batch
+  }
+
+  private func behaviors(of file: Int) -> [Note] {
+    sources[file].reader.behaviors.sorted { $0.key < $1.key }.map { group, behavior in
+      sources[file].behaviors?.note(of: behavior, in: group, symbols) ?? .behavior(behavior, of: group)
+    }
+  }
+
+  /// What only the end of a file shows.
+  private func closingItems(of file: Int, in dialect: SourceDialect) -> [TraceItem] {
+    let tally = files[file].tally
+    var items: [TraceItem] = []
+    if let line = tally.skippedLeaderLine {
+      items.append(.note(.skippedLeader(file: files[file].name, line: line)))
+    }
+    if options.hasPassed { items.append(.note(.test(.passed))) }
+    if tally.ignoredDecreaseLine != nil { items.append(.note(.ignoredDecrease)) }
+    // Earlier versions declared a trace a guess after its events, if it might hold several tests.
+    let isLateGuess = sources[file].isNative && dialect.isGuess && !sources[file].hasGuessedEvents
+    if isLateGuess, tally.events > 0 { items.append(.declaration(denied: .wording)) }
+    return items
   }
 
   /// Whether a trace has only one of several voters, while its test has a trace of another server.
@@ -471,7 +528,7 @@ public struct TraceInput {
   private var kindOfGuess: RunKind {
     let hasEvents = files.contains { $0.tally.events > 0 }
     let hasKnownErrors = files.flatMap(\.logs).flatMap(\.errors.groups).contains { $0.match != nil }
-    return hasEvents && !hasKnownErrors ? .test : kind ?? .cluster
+    return hasEvents && !hasKnownErrors ? .test : shownKind ?? .cluster
   }
 
   /// Whether a file is a trace whose events may not be in the order in which they happened.
@@ -506,12 +563,31 @@ public struct TraceInput {
     return sourceCount - 1
   }
 
-  /// Applies a note in which a converted trace records the reading of its sources.
-  private mutating func take(_ note: ReadingNote, into batch: inout Batch) {
-    guard case .unread(let reason) = note else {
-      if case .gap = note { batch.endsInGap = true }
-      return batch.notes.append((batch.source, note))
+  /// Hands on an item of the batch's reader.
+  private mutating func take(_ item: TraceItem, into batch: inout Batch) {
+    switch item {
+    case .gap(_, let location):
+      batch.endsInGap = true
+      batch.items.append(.gap(source: batch.source, location: location))
+    case .note(.unread(let reason)): noteUnreadOriginal(reason, of: batch)
+    // The option overrides what a converted trace has stored.
+    case .note(let note) where note.isAboutVoters && options.voters != nil: break
+    // A stored promise says nothing about the servers of other files.
+    case .note(.configuration) where filesOfServers.count > 1: break
+    case .declaration(_, let denied) where filesOfServers.count > 1:
+      if !denied.isEmpty { tell(.declaration(denied: denied), in: &batch) }
+    case .declaration, .note(.mixedRuns): tell(item, in: &batch)
+    case .note: batch.items.append(item)
     }
+  }
+
+  /// Hands on an item only once, although each pause of a growing file repeats it.
+  private mutating func tell(_ item: TraceItem, in batch: inout Batch) {
+    if told.insert(item).inserted { batch.items.append(item) }
+  }
+
+  /// Counts it as an error that a converted trace lacks a part of its input.
+  private mutating func noteUnreadOriginal(_ reason: String, of batch: Batch) {
     let found = "a note that the conversion could not read all of its input (\(ReadingError.escape(reason)))"
     files[batch.file].wasReadToEnd = false
     files[batch.file].errorCount += 1
@@ -524,8 +600,9 @@ public struct TraceInput {
   private mutating func take(_ fault: ReadingError, of file: Int, into batch: inout Batch) {
     note(fault, in: file)
     batch.endsInGap = true
-    let gap = ReadingNote.gap(location: fault.line.map { "\(fault.file):\($0)" })
-    batch.notes += ([batch.file] + sources[batch.file].sections.values.sorted()).map { ($0, gap) }
+    let location = fault.line.map { "\(fault.file):\($0)" }
+    let affected = [batch.file] + sources[batch.file].sections.values.sorted()
+    batch.items += affected.map { .gap(source: $0, location: location) }
   }
 
   private var reasonsForUnreadInput: [String] {

@@ -10,7 +10,7 @@ package struct ShiVizTraceReader: TraceReader, SectionedReader {
   private static let batchSize = 256
 
   package var dialect: SourceDialect { directives.dialect }
-  package var section: TraceSection { directives.section }
+  package var section: Int { directives.section }
   package private(set) var tally = ReadingTally()
 
   private let lines: LineReader
@@ -35,7 +35,6 @@ package struct ShiVizTraceReader: TraceReader, SectionedReader {
   }
 
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    directives.section.notes = []
     let start = events.count
     while events.count < start + Self.batchSize {
       if !hasBegun { try readHeader() }
@@ -50,6 +49,8 @@ package struct ShiVizTraceReader: TraceReader, SectionedReader {
     }
     return true
   }
+
+  package mutating func takeItems() -> [TraceItem] { directives.takeItems() }
 
   private mutating func readDirective(_ line: Line) throws(ReadingError) {
     drop(1)

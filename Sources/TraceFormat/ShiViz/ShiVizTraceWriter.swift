@@ -24,17 +24,18 @@ package struct ShiVizTraceWriter: TraceWriter {
     self.dialect = dialect
     native = NativeTraceWriter(symbols: symbols, dialect: dialect, producer: producer)
     bytes = Array("\(Self.expression)\n\n".utf8)
-    appendOneLine(native.takeBytes())
   }
 
-  package var byteCount: Int { bytes.count }
+  package var byteCount: Int { bytes.count + native.byteCount }
 
   package mutating func takeBytes() -> [UInt8] {
+    writeHeader()
     defer { bytes = [] }
     return bytes
   }
 
   package mutating func write(_ event: TraceEvent) {
+    writeHeader()
     if held[event.server] == nil, dialect.isOrdered || clocks.canAdvance(past: event) {
       record(event)
       releaseWaiting()
@@ -48,21 +49,37 @@ package struct ShiVizTraceWriter: TraceWriter {
 
   /// Writes a batch; the log is one source, so a gap applies to all of its servers.
   package mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) {
+    for case .note(.kind(let kind, let isDeclared)) in batch.items {
+      native.note(kind, isDeclared: isDeclared)
+    }
     native.writeIdentityChanges()
     if !batch.dialect.isComplete, !events.isEmpty, dialect.isComplete {
       dialect.isComplete = false
       native.declare(dialect, ofSource: 0)
     }
     appendOneLine(native.takeBytes())
+    write(items: batch.items.filter(\.precedesEvents))
     write(events)
-    for (_, note) in batch.notes {
-      releaseAll()
-      native.write(note, ofSource: 0)
+    write(items: batch.items.filter { !$0.precedesEvents })
+  }
+
+  package mutating func write(items: [TraceItem]) {
+    for var item in items {
+      if case .gap(_, let location) = item {
+        releaseAll()
+        item = .gap(source: 0, location: location)
+      }
+      native.write(items: [item])
       appendOneLine(native.takeBytes())
     }
   }
 
   package mutating func finish() { releaseAll() }
+
+  /// Takes the header from the native writer, where it has waited for the kind of the run.
+  private mutating func writeHeader() {
+    if native.byteCount > 0 { appendOneLine(native.takeBytes()) }
+  }
 
   private mutating func releaseAll() {
     while !waiting.isEmpty { releaseFirst() }

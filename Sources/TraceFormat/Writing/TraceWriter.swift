@@ -11,6 +11,9 @@ package protocol TraceWriter {
   /// Writes the events of a batch, and as much of its gaps and its origin as the format can record.
   mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch)
 
+  /// Writes items that come with no batch, if the format can record them.
+  mutating func write(items: [TraceItem])
+
   /// Writes what comes after the last event.
   mutating func finish()
 }
@@ -21,6 +24,8 @@ extension TraceWriter {
   }
 
   package mutating func write(_ events: [TraceEvent], in batch: TraceInput.Batch) { write(events) }
+
+  package mutating func write(items: [TraceItem]) {}
 }
 
 extension NativeTraceWriter: TraceWriter {}

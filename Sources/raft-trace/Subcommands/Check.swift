@@ -136,10 +136,19 @@ struct Check: Subcommand {
     return options
   }
 
+  /// Whether the output or the exit status needs the history of a test or a model, which its first screen does not show.
+  private var describesOwnRuns: Bool {
+    let showsHistory = output != .text || details || why || mode.follow
+    let hasPeriod = window.since != nil || window.until != nil
+    let failsOnSymptom = !failure.failingWarnings.isDisjoint(with: WarningKind.all.map(\.name))
+    return showsHistory || hasPeriod || failsOnSymptom
+  }
+
   func checkOptions(reading: ReadingOptions) throws -> CheckOptions {
     var options = try CheckOptions(reading: reading, layers: judgement.layers)
     options.properties = try judgement.properties
     options.statistics = statistics
+    options.describesOwnRuns = describesOwnRuns
     options.allowed = failure.allowance.names
     return options
   }
@@ -179,7 +188,7 @@ struct Check: Subcommand {
     let rereadable = output == .markdown ? try RereadableFiles(files.files.paths) : nil
     let result = try files.check(
       rereadable, layers: judgement.layers, properties: judgement.properties, statistics: statistics,
-      allowed: failure.allowance.names)
+      allowed: failure.allowance.names, describesOwnRuns: describesOwnRuns)
     try window.requireApplied(by: result.diagnosis.statistics)
     let report = result.report
     let context = context(result, run.paths)

@@ -72,9 +72,7 @@ struct Convert: Subcommand {
       switch to {
       case .native:
         try conversion.pass {
-          NativeTraceWriter(
-            symbols: $0, dialect: $1, producer: Self.producer,
-            declaresKind: conversion.input.options.kind != nil || !$0.run.behaviors.isEmpty)
+          NativeTraceWriter(symbols: $0, dialect: $1, producer: Self.producer)
         }
       case .shiViz:
         try conversion.pass(joinsSources: true) {
@@ -84,7 +82,7 @@ struct Convert: Subcommand {
       case .itf, .tlcJSON: try conversion.writeStates(as: to)
       }
     Console.say(errorsOf: trace, continued: input.options.skipsBadLines)
-    if conversion.symbols.hasGuesses { Console.say("raft-trace: \(InputAccount.guessNotice)") }
+    if trace.hasGuesses { Console.say("raft-trace: \(InputAccount.guessNotice)") }
     if to == .itf || to == .tlcJSON, trace.files.contains(where: { $0.tally.badLines > 0 }) {
       Console.say(
         "raft-trace: \(to.rawValue) cannot record the lines that could not be read, so a check of it may report a false violation"

@@ -235,7 +235,7 @@ private struct ComparedInput {
       for event in events { trace.append(event, dialect: batch.dialect) }
     }
     self.trace = trace
-    if symbols.hasGuesses { Console.say("raft-trace: \(InputAccount.guessNotice)") }
+    if input.hasGuesses { Console.say("raft-trace: \(InputAccount.guessNotice)") }
     context = ReportContext(symbols: symbols, inputs: input.files.map(ReportContext.Input.init))
     wasReadToEnd = input.wasReadToEnd
     guard let rereadable else { return }

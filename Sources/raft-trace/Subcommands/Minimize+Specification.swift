@@ -42,9 +42,9 @@ extension Minimize {
     var source = try input.open(symbols: symbols)
     let original = RecordedTrace.read(&source).whole
     Console.say(errorsOf: source, continued: true)
-    let group = BehaviorStory.chosenGroup(of: original.check(symbols: symbols), symbols)
+    let group = original.check(symbols: symbols).chosenBehavior
     guard source.files.count == 1, let group,
-      let behavior = symbols.run.behaviors[group], behavior.checker == "TLC",
+      let behavior = original.recording.behaviors[group], behavior.checker == "TLC",
       case let states = collector[group],
       !states.isEmpty
     else {
@@ -68,18 +68,20 @@ extension Minimize {
     var bytes = Array("\(shortening.text)\(OutputStamp.ofTLCText)\n".utf8)
     if case .trace(let format) = to { bytes = Redaction.report(try result.bytes(format)) }
     try OutputFile.write([(counterexample, bytes)], protecting: input.protected)
-    let checked =
+    var checked =
       to == .tlc
       ? try TraceChecker.check(
         sources: [ByteSource(bytes: bytes, name: name)], options: CheckOptions(reading: options))
       : try result.checked(as: Redaction.path(name))
     // TLC's text has no place for the conjunct.
-    if to == .tlc { checked.symbols.run.behaviors[TraceSymbols.defaultGroup]?.failure = shortening.failure }
+    if to == .tlc {
+      checked.report.recording.behaviors[TraceSymbols.defaultGroup]?.failure = shortening.failure
+    }
     let before = TraceSize(of: original, symbols, steps: states.count - 1)
     guard
       let report = ShorteningReport(
         shortening, checked, before: before, after: result.size, ending: work.ending,
-        choice: BehaviorAccount.choice(of: group, symbols))
+        choice: BehaviorAccount.choice(of: group, among: original.recording.behaviors))
     else { throw Console.fail("the result cannot be read back; this is a bug in raft-trace", .internalError) }
     try Console.write(
       json

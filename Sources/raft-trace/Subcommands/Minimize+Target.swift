@@ -14,7 +14,7 @@ extension Minimize {
         // The unread part of the input may violate anything.
         throw Console.fail(
           "nothing to minimize: \(Self.nothingViolated(report, context))"
-            + (context.symbols.run.behaviors.values.lazy.compactMap(\.specificationHint).first.map {
+            + (context.recording.behaviors.values.lazy.compactMap(\.specificationHint).first.map {
               ". \($0)"
             }
               ?? ""),

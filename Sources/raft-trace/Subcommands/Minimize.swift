@@ -121,7 +121,6 @@ struct Minimize: Subcommand {
     for path in possibleOutputs(of: input) { try input.protected.requireUnprotected(path) }
     let files = writesLogs ? try RereadableFiles(input.files.paths) : nil
     let symbols = TraceSymbols()
-    symbols.run.allowedNames = allowance.names
     symbols.payloadTexts.isBounded = false
     var source = try input.open(files, symbols: symbols)
     let pipes = source.holdGuessedPipes()
@@ -130,7 +129,8 @@ struct Minimize: Subcommand {
     try LineOptions.reject(unmatched: source.unmatchedPatterns)
     let wanted = try target(
       in: whole, preferring: Counterexample(trace, report: whole, symbols: symbols)?.target,
-      context: ReportContext(symbols: symbols, inputs: source.files.map(ReportContext.Input.init)),
+      context: ReportContext(
+        symbols: symbols, inputs: source.files.map(ReportContext.Input.init), recording: whole.recording),
       wasReadToEnd: source.wasReadToEnd)
 
     // A new run would state as facts what the lines only seem to say.
@@ -172,8 +172,8 @@ struct Minimize: Subcommand {
       Redaction.apply(to: symbols)
       (report, context) = try result.check(as: Redaction.path(name))
     }
-    GuessedLines(of: source.files, symbols).quote(minimization.result.lines.map(\.event.position))
-    context.symbols.run.quotations = symbols.run.quotations
+    let keptLines = minimization.result.lines.map(\.event.position)
+    context.quotations = GuessedLines(of: source.files, symbols).quotations(of: keptLines)
     if let excerpts {
       try write(excerpts, of: minimization.target, input)
     } else if case .trace(let format) = to {
@@ -207,6 +207,8 @@ struct Minimize: Subcommand {
     _ source: inout TraceInput, _ input: CommandInput, _ symbols: TraceSymbols
   ) throws -> (trace: RecordedTrace, report: CheckReport) {
     var (trace, prefix) = RecordedTrace.read(&source)
+    trace.acceptance.allowedNames = allowance.names
+    prefix?.acceptance = trace.acceptance
     if writesLogs, let file = source.files.first(where: { !$0.isQuotable }) {
       throw Console.fail(
         "--redact can write excerpts only of server logs, but \(ReadingError.escape(file.name)) is a trace or a history; omit --output-format logs",

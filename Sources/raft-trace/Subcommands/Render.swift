@@ -258,7 +258,9 @@ struct Render: Subcommand {
 
 extension CheckResult {
   /// Whether there is anything to draw; the behavior of another system has states, but no Raft events.
-  var hasSteps: Bool { report.events > 0 || symbols.run.behaviors.values.contains { !$0.states.isEmpty } }
+  var hasSteps: Bool {
+    report.events > 0 || report.recording.behaviors.values.contains { !$0.states.isEmpty }
+  }
 }
 
 extension CommandInput {

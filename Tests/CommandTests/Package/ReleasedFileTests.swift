@@ -27,6 +27,7 @@ struct ReleasedFileTests {
       ("converted-logs-c6d08cd8", "converted-logs-c6d08cd8.ndjson"),
       ("minimized-c6d08cd8", "minimized-c6d08cd8.ndjson"),
       ("minimized-fall-c6d08cd8", "minimized-fall-c6d08cd8.ndjson"),
+      ("converted-voters-10", "converted-voters-10.ndjson"),
       ("converted-export", "converted-export.ndjson"), ("converted-test", "converted-test.ndjson"),
       ("converted-server-logs", "converted-server-logs.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),

@@ -109,11 +109,14 @@ struct ChapterTests {
   @Test(
     "A fault hides no warning that it does not explain",
     arguments: [
-      ("stuck-beside-old-leader.ndjson", "Votes were split"),
-      ("churn-after-one-crash.ndjson", "kept changing"),
+      ("stuck-beside-old-leader.ndjson", "no leader is elected", "Votes were split"),
+      ("churn-after-one-crash.ndjson", "elections, won by a, b and c", "kept changing"),
     ])
-  func warnings(file: String, phrase: String) throws {
-    #expect(try text("raft-trace check \(Self.folder)/\(file)").contains(phrase))
+  func warnings(file: String, finding: String, detail: String) throws {
+    let check = "raft-trace check \(Self.folder)/\(file)"
+    let screen = try text(check)
+    #expect(screen.contains(finding) && !screen.contains(detail), "\(screen)")
+    #expect(try text("\(check) --details").lowercased().contains(detail.lowercased()))
   }
 
   @Test("An arrow and a box agree with the lines beside them")

@@ -6,10 +6,10 @@ struct ConvertedPrintTests {
   private static let folder = "Tests/Fixtures/Verdict/StatesInAnyForm"
 
   @Test(arguments: [
-    ("applied-index-falls", 22, "appliedInOrder – server 2 applied entries out of order"),
+    ("applied-index-falls", 22, "ApplyInOrder – server 2 applied entries out of order"),
     ("commit-index-falls", 22, "CommitMonotonic – server 2 lowered its commit index"),
     ("entry-of-earlier-term", 15, "entryOfCurrentTerm – b created an entry with the wrong term"),
-    ("leader-stamps-wrong-term", 12, "LogWellFormed – the terms in server 1's log decrease"),
+    ("leader-stamps-wrong-term", 12, "LogWellFormed – server 1 created an entry with the wrong term"),
     ("same-vote-in-next-term", 18, "LeaderCompleteness – server 1 voted for a candidate"),
     ("term-falls", 11, "TermMonotonic – server 3 went back to an earlier term"),
     ("wrapped-terms", 15, "VoteUpToDate – server 2 voted for a candidate"),

@@ -66,6 +66,15 @@ struct DeclarationStageTests {
     #expect(outcome.status == 1 && outcome.words.contains("quorum"), "\(outcome)")
   }
 
+  @Test func redactionCoversTheDeclaredVoters() throws {
+    let rename = "sed 's/=a/=mallard/g;s/=b/=widgeon/g;s/=c /=gadwall /g' run.log > r.log"
+    for (last, stored) in [("gadwall", #""servers":["#), ("gadwall,pintail", #""count":4"#)] {
+      let output = try run("\(rename); raft-trace convert --redact --voters mallard,widgeon,\(last) r.log")
+        .output
+      #expect(output.contains(stored) && !output.contains(/mallard|widgeon|gadwall|pintail/), "\(output)")
+    }
+  }
+
   @Test(
     arguments: TestScale.sample(["--every-step", "--complete --voters 3", "--complete --voters n1,n2,n3"]))
   func declaredVotersReachTheReplay(options: String) throws {

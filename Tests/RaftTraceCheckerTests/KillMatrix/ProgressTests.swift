@@ -5,14 +5,15 @@ import Testing
 
 @Suite("A step that Raft requires is named if it does not happen, and only then")
 struct ProgressTests {
-  private static let expected: [String: ProgressFailure.Kind] = [
-    "HandlerNeverReturns": .unanswered, "FollowerNeverCampaigns": .noElection,
-    "VoteNeedsLongerLog": .voteRefused,
-    "VoteKeptInNewTerm": .voteRefused, "OneVoteTooMany": .votesNotCounted, "FixedTimeout": .equalTimeouts,
-    "TimerNotReset": .timerNotReset, "HeartbeatsStop": .leaderSilent, "NextIndexNotLowered": .nextIndexStuck,
-    "RejectsAtEndOfLog": .entriesRejected, "EntriesNotSent": .entriesNotSent,
-    "OneAcknowledgementTooMany": .commitStalled, "FollowerIgnoresCommit": .commitIgnored,
-    "NeverApplies": .applyStalled,
+  private static let expected: [String: String] = [
+    "HandlerNeverReturns": "unanswered", "FollowerNeverCampaigns": "noElection",
+    "VoteNeedsLongerLog": "voteRefused",
+    "VoteKeptInNewTerm": "voteRefused", "OneVoteTooMany": "votesNotCounted", "FixedTimeout": "equalTimeouts",
+    "TimerNotReset": "timerNotReset", "HeartbeatsStop": "leaderSilent",
+    "NextIndexNotLowered": "nextIndexStuck",
+    "RejectsAtEndOfLog": "entriesRejected", "EntriesNotSent": "entriesNotSent",
+    "OneAcknowledgementTooMany": "commitStalled", "FollowerIgnoresCommit": "commitIgnored",
+    "NeverApplies": "applyStalled",
   ]
 
   @Test(
@@ -25,7 +26,7 @@ struct ProgressTests {
       let run = TimedModelRun(mutation.init(options: ModelOptions()), faults: .scripted, seed: seed)
       #expect(run.recording.check().verdict != .violates, "\(mutation), seed \(seed)")
       let warning = try #require(run.warnings.first, "\(mutation), seed \(seed)")
-      #expect(warning.missingStep?.kind == Self.expected["\(mutation)"], "\(mutation), seed \(seed)")
+      #expect(warning.missingStep?.kind.name == Self.expected["\(mutation)"], "\(mutation), seed \(seed)")
       #expect(documented.contains("| `\(mutation)` | \(warning.kind.name) |"), "\(mutation), seed \(seed)")
     }
   }

@@ -74,7 +74,8 @@ private final class Watch {
     return switch finding {
     case .violation(let step) where step.isRefutation: "refuted: \(step.position.line)"
     case .violation(let violation), .confirmation(let violation): words(violation)
-    case .suspicion(let violation, let excuse): "unless \(excuse): \(violation.name)"
+    case .suspicion(let violation, let premise):
+      "unless \(premise == .survivor ? "clusterRecreated" : "other lines"): \(violation.name)"
     case .withdrawal(let violation): "withdrawn: \(violation.name)"
 
     case .warning(let warning): "warning: \(warning.kind.name)"

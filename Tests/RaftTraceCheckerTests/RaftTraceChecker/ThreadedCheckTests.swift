@@ -44,6 +44,26 @@ struct ThreadedCheckTests {
         == one.diagnosis.statistics?.groups.map(\.history.leaderships))
   }
 
+  @Test(arguments: [false, true])
+  func `Sequels run in order, before the symbols change`(usesThreads: Bool) throws {
+    let lines =
+      [#"{"format":"raft-trace","version":1,"dialect":{"isComplete":true}}"#]
+      + (0..<12_000).map { #"{"event":"observed","server":"n\#($0 / 5000)"}"# }
+    let symbols = TraceSymbols()
+    let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
+    var input = try TraceInput(sources: [source], options: ReadingOptions(), symbols: symbols)
+    var staged: [[Int]] = []
+    var continued: [[Int]] = []
+    func stage(_ events: [TraceEvent], _: TraceInput.Batch) -> TraceInput.Sequel {
+      let line = Int(events.last?.position.line ?? 0)
+      staged.append([line, symbols.servers.count])
+      return { continued.append([line, symbols.servers.count]) }
+    }
+    input.forEachBatch(passTo: [], and: stage, usesThreads: usesThreads)
+    #expect(staged.contains([12_001, 3]))
+    #expect(continued == staged)
+  }
+
   @Test("Each analysis sees every batch in order, with the symbols of that moment")
   func symbolsOfTheMoment() throws {
     // The events of a complete trace do not wait for their lifetimes.
@@ -69,9 +89,7 @@ struct ThreadedCheckTests {
     #expect(try seen(usesThreads: true) == expected)
   }
 
-  @Test func `An analysis sees the changes of links before its event, and the reader does not wait for it`()
-    throws
-  {
+  @Test func `An analysis sees the changes of links before its event`() throws {
     let event = #"{"event":"observed","server":"n1"}"#
     let period = ["down", "up"].flatMap { state in
       [#"{"directive":"link","server":"n1","other":"n2","state":"\#(state)"}"#]
@@ -83,18 +101,14 @@ struct ThreadedCheckTests {
     let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
     var input = try TraceInput(sources: [source], options: ReadingOptions(), symbols: symbols)
     var counts: [Int] = []
-    var lead = 0
-    func analyze(_ events: [TraceEvent], _: TraceInput.Batch) {
-      for event in events {
-        let count = symbols.run.linkChangeCount(before: event.position, from: counts.last ?? 0)
-        counts.append(count)
-        let end = SourcePosition(file: event.position.file, line: 100_000)
-        if lead <= 1 { lead = symbols.run.linkChangeCount(before: end, from: count) - count }
-      }
+    var test = TestNotes()
+    func analyze(_ events: [TraceEvent], _ batch: TraceInput.Batch) {
+      for case .note(let note) in batch.items { test.add(note) }
+      for event in events { counts.append(test.changeCount(before: event.position, from: counts.last ?? 0)) }
     }
     input.forEachBatch(passTo: [analyze], usesThreads: true)
     #expect(counts == [0] + (1...400).flatMap { Array(repeating: $0, count: 10) })
-    #expect(lead > 1)
+
   }
 
   @Test func `An event that cites a later line does not see a change of links that follows it`() throws {
@@ -110,8 +124,10 @@ struct ThreadedCheckTests {
     let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
     var input = try TraceInput(sources: [source], options: ReadingOptions(), symbols: symbols)
     var counts: [Int] = []
-    func analyze(_ events: [TraceEvent], _: TraceInput.Batch) {
-      counts += events.map { symbols.run.linkChangeCount(before: $0.position, from: 0) }
+    var test = TestNotes()
+    func analyze(_ events: [TraceEvent], _ batch: TraceInput.Batch) {
+      for case .note(let note) in batch.items { test.add(note) }
+      counts += events.map { test.changeCount(before: $0.position, from: 0) }
     }
     input.forEachBatch(passTo: [analyze], usesThreads: true)
     #expect(counts == [0, 1, 1])

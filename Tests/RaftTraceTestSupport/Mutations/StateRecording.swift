@@ -1,9 +1,9 @@
-import RaftModel
-import RaftTraceChecker
+package import RaftModel
+package import RaftTraceChecker
 import TraceFormat
 
 /// A run as a program prints it: each server's initial state, and then the state of the server that took each step.
-struct StateRecording {
+package struct StateRecording {
   private static let table = FormatTable()
 
   private(set) var lines: [String]
@@ -12,7 +12,7 @@ struct StateRecording {
   private let voterCount: Int
 
   /// All servers of the model must be voters throughout the run.
-  init(_ steps: [ModelStep], of model: RaftModel, marksRestarts: Bool = true) {
+  package init(_ steps: [ModelStep], of model: RaftModel, marksRestarts: Bool = true) {
     let initial = model.initialState
     voterCount = initial.serverCount
     lines = initial.allServers.map { Self.line(of: $0, initial[$0], restarts: false) }
@@ -26,7 +26,7 @@ struct StateRecording {
   }
 
   /// Checks the lines as `raft-trace check --complete --voters N` does.
-  func check() throws -> CheckResult {
+  package func check() throws -> CheckResult {
     try Self.check(lines) { reading in
       reading.assumesWholeLogs = true
       reading.voters = DeclaredVoters("\(voterCount)")

@@ -58,9 +58,15 @@ package struct TimedModelRun {
 
   /// The warnings that `check` gives.
   package var warnings: [ClusterWarning] {
+    var checker = ProgressChecker(symbols: recording.symbols)
+    checker.consider(recording.events, dialect: recording.dialect)
+    let progress = checker.finish()
     var collector = StatisticsCollector(symbols: recording.symbols)
     collector.consider(recording.events, dialect: recording.dialect)
-    return collector.finish().groups.flatMap(\.warnings)
+    collector.cite(progress)
+    var statistics = collector.finish()
+    statistics.addWarnings(of: progress)
+    return statistics.groups.flatMap(\.warnings)
   }
 
   private var leaders: [ServerID] { state.allServers.filter { state[$0].role == .leader } }

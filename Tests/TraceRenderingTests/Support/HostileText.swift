@@ -34,7 +34,8 @@ enum HostileText {
     }
     let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
-      clash: .twoVotes(voter: ServerID(0), ServerID(1), ServerID(2), Term(1)), witnesses: witnesses)
+      clash: .step(.votesTwice(first: ServerID(1), second: ServerID(2)), by: ServerID(0), in: Term(1)),
+      witnesses: witnesses)
     return (trace, [violation])
   }
 }

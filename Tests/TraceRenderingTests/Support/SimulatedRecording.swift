@@ -25,6 +25,8 @@ struct SimulatedRecording {
   private(set) var truths: [Truth] = []
   private(set) var dialect = BehaviorTrace.dialect
   let ids: [ServerID]
+  /// The changes of links.
+  private(set) var items: [TraceItem] = []
 
   init(_ steps: [ModelStep], of model: RaftModel, hasMessages: Bool, seed: UInt64) {
     var trace = BehaviorTrace(of: model, symbols: symbols)
@@ -84,17 +86,15 @@ struct SimulatedRecording {
     for place in events.indices { events[place].position.line = UInt32(2 * place + 2) }
   }
 
-  private func cutLinks() {
+  private mutating func cutLinks() {
     for place in events.indices.dropFirst() where truths[place].isolated != truths[place - 1].isolated {
       guard let server = truths[place].isolated ?? truths[place - 1].isolated else { continue }
       let links = ids.filter { $0 != ids[server] }.flatMap {
         [TestNotes.Link(from: $0, to: ids[server]), TestNotes.Link(from: ids[server], to: $0)]
       }
-      for (offset, link) in links.enumerated() {
-        symbols.run.change(
-          link, isCut: truths[place].isolated != nil, line: 100 * place + offset,
-          after: events[place - 1].position)
-      }
+      let isCut = truths[place].isolated != nil
+      let previous = events[place - 1].position
+      items += links.map { .note(.test(.link($0, isCut: isCut, after: previous))) }
     }
   }
 }

@@ -90,7 +90,7 @@ struct Planner {
   /// Whether a server is a member that is absent, and that no certain claim shows running.
   private func mayBeStarted(_ party: Party) -> Bool {
     // A former member that starts with its old data can split the cluster.
-    let isFormer = party.server.map(seen.group.symbols.run.lifetimes.formerServers.contains) == true
+    let isFormer = party.server.map(seen.group.lifetimes.formerServers.contains) == true
     guard !isFormer, !ledger.holds(.removed, about: party) else { return false }
     guard ledger.current(.runs, .leads, about: party).allSatisfy(\.isGuess) else { return false }
     return seen.coverage.logs[party] == nil || ledger.holds(.down, .unreachable, about: party)

@@ -10,7 +10,7 @@ extension Situation {
   ) {
     self.init()
     // The faults of a test are deliberate.
-    guard seen.group.progress == nil else { return }
+    guard !seen.group.isRecordedTest else { return }
     let period = seen.group.period
     let evidence = IncidentEvidence(ledger, seen, history, campaigns: campaigns)
     let window = Interval(period.since ?? .distantPast, period.until ?? .distantFuture)
@@ -93,7 +93,7 @@ extension Situation {
     // A writer that never names itself may be the leader that it names, unless it logs errors about that leader.
     let leader = group.hasNamelessLog ? ledger.all(.leads).last?.subject : nil
     let possibleWriter = ledger.all(.reported).contains { $0.subject == leader } ? nil : leader?.server
-    let formerServers = group.symbols.run.lifetimes.formerServers
+    let formerServers = group.lifetimes.formerServers
     func isMember(_ server: ServerID) -> Bool {
       history.server(server)?.state != .removed && !formerServers.contains(server)
     }

@@ -31,7 +31,7 @@ package struct Ledger: Sendable {
 
   /// Applies every rule once, in order.
   init(_ seen: Observations) {
-    hasPresent = !seen.isReplaced && seen.group.progress == nil
+    hasPresent = !seen.isReplaced && !seen.group.isRecordedTest
     doubled = Set(seen.group.servers.map { Party.server($0.server) }.filter(seen.hasSurplusLog))
     let symbols = seen.group.symbols
     let group = seen.group.group

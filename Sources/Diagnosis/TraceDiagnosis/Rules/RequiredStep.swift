@@ -3,12 +3,12 @@ import TraceHistory
 extension DiagnosisRule {
   /// A step that Raft requires did not happen in an implementer's run.
   static let requiredStep = DiagnosisRule(name: "RequiredStep") { seen, ledger in
-    for failure in seen.group.progress ?? seen.group.dueSteps {
-      let party = Party.server(failure.server)
+    for (term, stall) in seen.group.stalls {
+      guard let party = stall.subject.map(Party.server) else { continue }
       ledger.conclude(
-        Proposition(.noProgress, [party], term: failure.term),
-        during: Interval(seen.time(failure.lines.first), seen.time(failure.lines.last)), .open,
-        from: ledger.log(of: party), lines: failure.lines, fact: failure)
+        Proposition(.noProgress, [party], term: term),
+        during: Interval(seen.time(stall.lines.first), seen.time(stall.lines.last)), .open,
+        from: ledger.log(of: party), lines: stall.lines, fact: stall)
     }
   }
 }

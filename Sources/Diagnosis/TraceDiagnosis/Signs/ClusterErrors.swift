@@ -10,9 +10,10 @@ package struct ClusterErrors {
 
   /// - Parameter groups: the indices of each group's tracks; a lifetime comes after its predecessor.
   package init(
-    _ files: [FileID: FileErrors], groups: [[Int]], of tracks: [ServerTrack], _ symbols: TraceSymbols
+    _ files: [FileID: FileErrors], groups: [[Int]], of tracks: [ServerTrack], in decided: ClusterLifetimes,
+    _ symbols: TraceSymbols
   ) {
-    let lifetimes = Self.lifetimes(of: groups.map { tracks[$0[0]].group }, symbols)
+    let lifetimes = Self.lifetimes(of: groups.map { tracks[$0[0]].group }, in: decided)
     func own(_ i: Int) -> [ServerTrack] {
       lifetimes[i, default: []].flatMap { groups[$0] }.map { tracks[$0] }
     }
@@ -73,11 +74,11 @@ package struct ClusterErrors {
   }
 
   /// By the index of each cluster's first lifetime, the indices of all its lifetimes.
-  private static func lifetimes(of groups: [GroupID], _ symbols: TraceSymbols) -> [Int: [Int]] {
+  private static func lifetimes(of groups: [GroupID], in decided: ClusterLifetimes) -> [Int: [Int]] {
     var lifetimes: [Int: [Int]] = [:]
     var firsts: [GroupID: Int] = [:]
     for (i, group) in groups.enumerated() {
-      let first = symbols.run.lifetimes.beginning(of: group).flatMap { firsts[$0.predecessor] } ?? i
+      let first = decided.beginning(of: group).flatMap { firsts[$0.predecessor] } ?? i
       firsts[group] = first
       lifetimes[first, default: []].append(i)
     }

@@ -49,10 +49,13 @@ package struct LogIdentities {
   package private(set) var addedTracks: [ServerTrack] = []
 
   /// Unites the server of each such log with the peer that it is.
-  package init(_ tracks: [ServerTrack], _ files: [FileID: FileErrors], _ symbols: TraceSymbols) {
+  package init(
+    _ tracks: [ServerTrack], _ files: [FileID: FileErrors], _ lifetimes: ClusterLifetimes, hasGuesses: Bool,
+    _ symbols: TraceSymbols
+  ) {
     self.symbols = symbols
-    guard !files.isEmpty, files.count <= Thresholds.clockServers, symbols.run.lifetimes.later.isEmpty,
-      !symbols.hasGuesses
+    guard !files.isEmpty, files.count <= Thresholds.clockServers, lifetimes.later.isEmpty,
+      !hasGuesses
     else { return }
     let byPath = Dictionary(grouping: tracks) { symbols[$0.file] }
     for (file, errors) in files.sorted(by: { $0.key < $1.key })

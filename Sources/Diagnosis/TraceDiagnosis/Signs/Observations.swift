@@ -38,7 +38,7 @@ final class Observations {
     evidence = analysis.evidence
     history = analysis.history
     incumbent = analysis.incumbent
-    isReplaced = evidence.group.symbols.run.lifetimes.isReplaced(evidence.group.group)
+    isReplaced = evidence.group.lifetimes.isReplaced(evidence.group.group)
     let groups = files.flatMap(\.groups)
     let directory =
       files.isEmpty ? PeerDirectory(evidence.group.symbols) : PeerDirectory(evidence.group, files)

@@ -222,9 +222,7 @@ struct ServerTimelineBuilder {
   /// The times in which a tester says that it had cut the server off.
   private var recordedPartitions: [Period] {
     guard let server = party.server else { return [] }
-    return seen.group.symbols.run.testNotes.partitions(of: server, among: seen.group.participants).compactMap
-    {
-      partition in
+    return seen.group.test.partitions(of: server, among: seen.group.participants).compactMap { partition in
       guard let begin = time(partition.begin.time, by: partition.begin) else { return nil }
       return period(.cutOff, begin, time(partition.end?.time, by: partition.end) ?? seen.end, line: nil)
     }

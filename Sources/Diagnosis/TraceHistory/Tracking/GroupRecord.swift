@@ -35,15 +35,19 @@ package struct GroupRecord {
   package let latest: ConfigurationID?
   /// Members and participants without lines of their own.
   package let withoutLog: [ServerID]
-  /// The required steps that did not happen; nil unless the trace is a recording of a test, whose faults are deliberate.
-  package var progress: [ProgressFailure]?
-  /// In any other run of an implementer, the first step that is due at the end and does not happen.
-  package var dueSteps: [ProgressFailure] = []
-  /// The stuck followers, stalled commits and stalled state machines, in any kind of trace.
-  package var standstills: [ProgressFailure] = []
+  /// Whether the trace is a recording of a test, whose faults are deliberate.
+  package var isRecordedTest = false
+  /// What the tester has done, if a test has recorded the run.
+  package var test = TestNotes()
+  /// The required steps that the checker has found missing in an implementer's run.
+  package var stalls: [(term: Term, fact: any Fact)] = []
   /// The servers whose logs do not name them, and were found by a guess.
   package var presumed: Set<ServerID> = []
   package var addressChanges: [AddressChange] = []
+  /// Whether any source of the input is read by a guess.
+  package var hasGuesses = false
+  /// The lifetimes of all groups of the input.
+  package var lifetimes = ClusterLifetimes()
   private let serverPlaces: [ServerID: Int]
   private let campaignsByServer: [ServerID: [Int]]
   /// The campaigns that are not pre-votes, by term.

@@ -31,7 +31,7 @@ extension TraceEvent {
   /// The lastApplied and the commit index that the line shows together.
   ///
   /// Recovered entries that are not yet applied at a start do not count as lag.
-  var shownApplication: (applied: LogIndex, commit: LogIndex)? {
+  package var shownApplication: (applied: LogIndex, commit: LogIndex)? {
     if case .reported(let report) = kind {
       guard report.trouble == .applyBehind, let commit = report.index.value, let count = report.count.value,
         let lag = UInt64(exactly: count), lag <= commit.rawValue

@@ -58,7 +58,7 @@ package struct LeaderWork {
 
   mutating func commit(through index: LogIndex, _ stamp: Stamp) {
     if let lastStored, lastStored.index >= index, !lags.isEmpty {
-      quorumMakers.add(stamp, for: lastStored.server)
+      quorumMakers[lastStored.server, default: Repetition(stamp)].add(stamp)
     }
     let done = pending.prefix { $0.index <= index }
     for entry in done {

@@ -19,8 +19,6 @@ package struct Segment {
   package var leader: ServerID?
   @Compact package var begin: Stamp
   @Compact package private(set) var last: Stamp
-  /// The line before the last one.
-  @CompactOptional private var beforeLast: Stamp?
   /// The last diagnostic line, which shows that the server was alive.
   @OutOfLine var lastTrouble: Stamp?
   /// The last line in which the server, as the leader, did what only a leader does.
@@ -31,12 +29,6 @@ package struct Segment {
   @CompactOptional package var end: Stamp?
   /// The first commit or application that belongs to the segment's own leadership.
   @OutOfLine var firstCommit: Stamp?
-  /// For a follower, the last line that shows its leader at work.
-  @CompactOptional package var leaderSign: Stamp? {
-    didSet { leaderSigns += 1 }
-  }
-  /// The number of such lines; only if there are many does `leaderSign` show the last contact with the leader.
-  package private(set) var leaderSigns = 0
   /// The index of the first milestone of the line that began the segment.
   var firstMilestone = 0
   /// The last index that the log was shown to hold, and by which line.
@@ -49,10 +41,16 @@ package struct Segment {
     var followers: [ServerID] = []
     var sendings = 0
     var heartbeats = 0
+    var leaderSigns = 0
+    @CompactOptional var leaderSign: Stamp?
     @OutOfLine var lastSending: Stamp?
     @OutOfLine var silence: (duration: Duration, from: Stamp, to: Stamp)?
   }
 
+  /// For a follower, the last line that shows its leader at work.
+  package var leaderSign: Stamp? { traffic.first?.leaderSign }
+  /// The number of such lines; only if there are many does `leaderSign` show the last contact with the leader.
+  package var leaderSigns: Int { traffic.first?.leaderSigns ?? 0 }
   /// The servers that replied to this server as their leader.
   package var followers: [ServerID] { traffic.first?.followers ?? [] }
   package var sendings: Int { traffic.first?.sendings ?? 0 }
@@ -112,12 +110,13 @@ package struct Segment {
   }
 
   mutating func extend(to stamp: Stamp) {
-    if last.position != stamp.position { beforeLast = last }
     last = stamp
   }
 
   /// Ends the segment before the line of a start, all of whose events belong to the next incarnation.
-  mutating func end(withStart stamp: Stamp) {
+  ///
+  /// - Parameter beforeLast: its line before the last one.
+  mutating func end(withStart stamp: Stamp, beforeLast: Stamp?) {
     if last.position == stamp.position { last = beforeLast ?? last }
     end = stamp
   }
@@ -138,6 +137,12 @@ package struct Segment {
       traffic[0].silence = (duration, last, stamp)
     }
     traffic[0].lastSending = stamp
+  }
+
+  mutating func noteLeaderSign(_ stamp: Stamp) {
+    if traffic.isEmpty { traffic = [Traffic()] }
+    traffic[0].leaderSign = stamp
+    traffic[0].leaderSigns += 1
   }
 
   mutating func noteHeartbeat() {

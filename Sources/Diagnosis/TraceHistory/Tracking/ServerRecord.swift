@@ -120,7 +120,7 @@ package struct ServerRecord {
     ownClusters.merge(track.process.ownClusters) { $1 }
     if !track.segments.isEmpty { denials = track.denials }
     isGuess = isGuess || track.dialect.isGuess
-    if track.symbols.run.printsSomeMessages(track.dialect) { printsSomeMessages = true }
+    if track.dialect.printsSomeMessages { printsSomeMessages = true }
     standstills += track.signs.all.filter(Self.isStandstill)
     times.append(track.times)
     if first == nil { first = track.first }

@@ -141,12 +141,14 @@ extension ServerTrack {
       milestones = []
       eventCount = 0
       first = nil
+      beforeLast = nil
       firstTerm = nil
       return
     }
     var segment = Segment(isUp: true, at: segments[begin.segment].begin)
     segment.firstMilestone = segments[begin.segment].firstMilestone
     segments.replaceSubrange(begin.segment..., with: [segment])
+    beforeLast = nil
     milestones.removeSubrange(begin.milestones...)
     process.awaitsStart = true
   }
@@ -183,7 +185,7 @@ extension ServerTrack {
       denials = nil
       add(.start(recovered: recovered), stamp)
       if eventCount > 1 {
-        segments[segments.count - 1].end(withStart: stamp)
+        segments[segments.count - 1].end(withStart: stamp, beforeLast: beforeLast)
         push(Segment(isUp: true, at: stamp))
         resetWork()
       }
@@ -230,7 +232,7 @@ extension ServerTrack {
   /// Notes that the server's leader is at work.
   mutating func noteProgress(_ stamp: Stamp) {
     let i = segments.count - 1
-    if segments[i].leader != nil, segments[i].leader != server { segments[i].leaderSign = stamp }
+    if segments[i].leader != nil, segments[i].leader != server { segments[i].noteLeaderSign(stamp) }
   }
 
   private mutating func use(_ id: ConfigurationID, index: LogIndex?, _ stamp: Stamp) {

@@ -44,7 +44,7 @@ extension ServerTrack {
 
   /// The receiver of a vote request, unless nothing suggests that its reply would be printed.
   private func awaitedVoter(of request: Message) -> ServerID? {
-    let hidesReplies = symbols.run.printsSomeMessages(dialect) && !hasVoteReply
+    let hidesReplies = dialect.printsSomeMessages && !hasVoteReply
     return hidesReplies ? nil : request.destination.value
   }
 

@@ -26,6 +26,8 @@ package struct ServerTrack {
   var leftOut = 0
   @CompactOptional package var first: Stamp?
   @CompactOptional package var last: Stamp?
+  /// The line before the last one of the current segment.
+  @CompactOptional var beforeLast: Stamp?
   var firstTerm: Term?
   package var milestones: [Milestone] = []
   package var segments: [Segment] = []
@@ -147,6 +149,8 @@ package struct ServerTrack {
     }
     if firstTerm == nil { firstTerm = term }
     if place < segments.count - 1, !event.kind.showsChange { segments[place].endIsLate = true }
+    let previous = segments[segments.count - 1].last
+    if previous.position != stamp.position { beforeLast = previous }
     segments[segments.count - 1].extend(to: stamp)
   }
 
@@ -267,6 +271,7 @@ package struct ServerTrack {
     var first = milestones.count
     while first > 0, milestones[first - 1].stamp == segment.begin { first -= 1 }
     segment.firstMilestone = first
+    beforeLast = nil
     guard segments.count < Self.segmentMaximum else {
       leftOut += 1
       return segments[i] = segment

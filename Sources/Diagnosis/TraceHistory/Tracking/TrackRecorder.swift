@@ -17,10 +17,7 @@ package struct TrackRecorder {
   package init(symbols: TraceSymbols) { self.symbols = symbols }
 
   /// Processes a server's event whose position already has its timestamp and a chronological line number.
-  ///
-  /// - Returns: the configuration that the server has shown last.
-  @discardableResult
-  package mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) -> ConfigurationID? {
+  package mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
     let place = place(of: event, dialect)
     if event.isStart, !symbols.isUnnamed(event.group), event.observation.isEmpty,
       filesWithProcessStarts.contains(event.position.file)
@@ -38,7 +35,6 @@ package struct TrackRecorder {
     case .start, .stop: if !dialect.isComplete { passToGroups(event, from: place) }
     default: break
     }
-    return tracks[place].configuration
   }
 
   /// How a connection failed, by the words of the operating system or the runtime.

@@ -6,6 +6,8 @@ import TraceHistory
 /// Raft §5.3 (lastApplied). Lag is not a violation, but a stalled server cannot serve, and as leader would serve stale state.
 struct ApplyLag {
   let group: GroupRecord
+  /// The state machines that the checker has found to stand still.
+  let stalls: [any Fact]
 
   var answer: StatisticsAnswer {
     let lags = group.servers.flatMap { record in
@@ -16,7 +18,7 @@ struct ApplyLag {
     let slow = group.troubles([.catchUpFailed, .slowApply] + (wasShown ? [] : [.applyBehind]))
     guard wasShown || !slow.isEmpty else { return .notObservable(.applyLag, [.applies]) }
     return StatisticsAnswer(
-      .applyLag, group.stalls(.applyStalled), lags.filter { $0.lag.largest > 0 }, slow,
+      .applyLag, stalls, lags.filter { $0.lag.largest > 0 }, slow,
       missing: group.missingLogs)
   }
 

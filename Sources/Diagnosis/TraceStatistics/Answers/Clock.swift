@@ -11,7 +11,7 @@ struct Clock {
     let reports = group.troubles([.clockDifference])
     var offsets: [ClockOffset] = []
     var areBounded = false
-    let hasGap = group.symbols.run.lifetimes.periods.contains { $0.groups.contains(group.group) }
+    let hasGap = group.lifetimes.periods.contains { $0.groups.contains(group.group) }
     for (i, first) in group.servers.enumerated() where !group.offsets.isEmpty {
       for second in group.servers[(i + 1)...] {
         guard let bounds = group.offsets.bounds(from: first.server, to: second.server) else { continue }

@@ -5,6 +5,8 @@ import TraceHistory
 /// Reports the time from append to commit, by the leader's own clock.
 struct CommitLatency {
   let group: GroupRecord
+  /// The commits that the checker has found to stand still.
+  let stalls: [any Fact]
 
   var answer: StatisticsAnswer {
     let findings = group.servers.compactMap { history -> CommitTimes? in
@@ -18,7 +20,6 @@ struct CommitLatency {
         maximum: all.maximum, slowestIndex: slowest.index,
         lines: [slowest.appended.position, slowest.committed.position])
     }
-    let stalls = group.stalls(.commitStalled)
     guard !findings.isEmpty || !stalls.isEmpty else {
       let showsAppends = group.servers.contains { $0.works.contains(where: \.showsAppends) }
       var lacks: [Lack] = group.showsCommits ? [.appends] : showsAppends ? [.commits] : [.appends, .commits]

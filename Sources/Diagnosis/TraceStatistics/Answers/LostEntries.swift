@@ -9,7 +9,7 @@ struct LostEntries {
   let missing: MissingEntries?
 
   var answer: StatisticsAnswer {
-    let abandoned = missing?.all(group.symbols) { group.hasLed($1, $2) } ?? []
+    let abandoned = missing?.all(in: group.lifetimes, group.symbols) { group.hasLed($1, $2) } ?? []
     let facts = [any Fact](
       joining: group.servers.flatMap(\.cuts), abandoned.map { ElectionWithoutEntries($0) },
       group.troubles([.entriesLost, .logDiscarded]))

@@ -9,6 +9,8 @@ struct ReplicationLag {
   private static let loopMinimum = 3
 
   let group: GroupRecord
+  /// The followers that the checker has found to stand still.
+  let stalls: [any Fact]
 
   var answer: StatisticsAnswer {
     let findings = group.servers.flatMap { record in
@@ -17,7 +19,7 @@ struct ReplicationLag {
           server: record.server, follower: group.symbols.canonical(follower), lag: lag, lines: lag.lines)
       }
     }
-    let all = [any Fact](joining: group.stalls(.followerStuck), snapshots, findings)
+    let all = [any Fact](joining: stalls, snapshots, findings)
     guard !all.isEmpty else { return .notObservable(.replicationLag, [.answers]) }
     return StatisticsAnswer(.replicationLag, all, missing: findings.isEmpty ? [.answers] : [])
   }

@@ -22,7 +22,7 @@ struct Timers {
   var answer: StatisticsAnswer {
     let settings = group.servers.compactMap(setting)
     // A recorder logs a vote request when it leaves, which may be long after the timer fired.
-    let timers = group.progress == nil ? group.servers.compactMap(electionTimer) : []
+    let timers = group.isRecordedTest ? [] : group.servers.compactMap(electionTimer)
     let timeout = settings.map(\.timeout).min() ?? timers.compactMap(\.duration.least).min()
     let measures = group.servers.flatMap { [heartbeats(of: $0, timeout), roundTrips(of: $0, timeout)] }
     let findings = [any Fact](

@@ -5,8 +5,10 @@ import TraceHistory
 extension StatisticsReport.Group {
   /// Adds how the group's lifetime began, and removes what would describe a replaced lifetime as current.
   mutating func add(_ lifetimes: ClusterLifetimes, in period: Period) {
+    self.beginning = lifetimes.beginning(of: group)
+    formerServers = lifetimes.formerServers
     if lifetimes.isReplaced(group) { end() }
-    guard let lifetime = lifetimes.beginning(of: group) else { return }
+    guard let lifetime = self.beginning else { return }
     let beginning = LifetimeBeginning(lifetime)
     let losses = lifetime.loss.map { RecoveryLoss($0, returning: lifetime.returningServers) }.asList
     if let split = lifetime.split {

@@ -137,7 +137,7 @@ package struct ClusterCourse: Sendable {
       if isLast, let change = sweep.lastChange {
         phases[0].during.begin = min(max(last.during.begin, change), last.during.end)
       }
-      let beginning = symbols.run.lifetimes.beginning(of: group.group)
+      let beginning = group.beginning
       lifetime = all.first { $0.group == beginning?.predecessor }
       // The files of a later lifetime begin with the lines of the earlier one.
       let founded =

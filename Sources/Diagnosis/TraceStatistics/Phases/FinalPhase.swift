@@ -124,7 +124,7 @@ struct FinalPhase {
 
   /// Whether an operator began a new lifetime of the cluster, in which no line shows a leader yet.
   private var isRecoveryUnfinished: Bool {
-    symbols.run.lifetimes.beginning(of: group.group) != nil && group.history.leaderships.isEmpty
+    group.beginning != nil && group.history.leaderships.isEmpty
       && leader == .unknown
   }
 

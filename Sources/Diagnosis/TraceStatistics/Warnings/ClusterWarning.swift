@@ -12,6 +12,10 @@ public struct ClusterWarning: Hashable, Sendable {
   package let claims: [Claim]
   /// Whether an operator gets no remedy, because it could destroy data while the cluster is split or has lost some.
   package internal(set) var isRepairWithheld = false
+  /// The place of its first fact among the stalls of its group; nil unless that fact is a missing step.
+  package var stallRank: Int?
+  /// Whether that step is an election, so that the warnings which say why elections fail come first.
+  package var isAfterElectionFaults = false
 
   package init(_ kind: WarningKind, group: GroupID, facts: [any Fact], claims: [Claim] = []) {
     self.kind = kind
@@ -44,12 +48,11 @@ public struct ClusterWarning: Hashable, Sendable {
   private var listedKind: WarningKind {
     // A lag that only vote requests show comes after the disruption that they caused.
     if facts.first is LaggingCandidate { return .leaderCrashes }
-    // The warnings that say why elections fail come first.
-    if missingStep?.kind == .noLeaderElected { return .timeoutsNotRandomized }
-    return missingStep == nil ? kind : .requestsUnanswered
+    if isAfterElectionFaults { return .timeoutsNotRandomized }
+    return stallRank == nil ? kind : .requestsUnanswered
   }
 
-  private var stepRank: Int { missingStep.map { $0.rank + 1 } ?? 0 }
+  private var stepRank: Int { stallRank.map { $0 + 1 } ?? 0 }
 
   public static func == (a: Self, b: Self) -> Bool {
     a.kind == b.kind && a.group == b.group && a.facts.elementsEqual(b.facts) { $0.isSame(as: $1) }

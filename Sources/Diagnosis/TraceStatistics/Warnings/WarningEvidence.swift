@@ -35,7 +35,7 @@ struct WarningEvidence {
   var warnings: [ClusterWarning] {
     WarningKind.all.filter { !isGuess || $0.holdsForGuess }.compactMap { kind in
       // A tester's partitions and crashes cause the other warnings on purpose.
-      guard group.progress == nil || kind.category == .suspectedViolation else { return nil }
+      guard !group.isRecordedTest || kind.category == .suspectedViolation else { return nil }
       let claims = kind.claims(self).filter { group.period.overlaps(StatedClaim($0, ledger).lines) }
       var facts = kind.rule(self)
       if facts.isEmpty { facts = claims.map { StatedClaim($0, ledger) } }
@@ -44,7 +44,7 @@ struct WarningEvidence {
   }
 
   /// Whether any events were guessed from the wording of a log that no mapping describes.
-  var isGuess: Bool { group.symbols.hasGuesses }
+  var isGuess: Bool { group.hasGuesses }
 
   /// The facts of one kind, each once.
   func all<Kind: Fact>(_ kind: Kind.Type) -> [Kind] { Array(facts(kind)).uniqued }
@@ -62,10 +62,6 @@ struct WarningEvidence {
 
   func ends(_ reasons: EndReason...) -> some Sequence<ClusterHistory.LeadershipEnd> {
     facts(ClusterHistory.LeadershipEnd.self).lazy.filter { reasons.contains($0.reason) }
-  }
-
-  func stalls(_ kinds: ProgressFailure.Kind...) -> [ReplicationStall] {
-    all(ReplicationStall.self).filter { kinds.contains($0.step.kind) }
   }
 
   func unplacedLeaders(_ reason: EndReason) -> [UnplacedLeader] {

@@ -39,6 +39,10 @@ package struct PrintedStateReader: TraceReader {
   private var hasEnded = false
   private var notebook = StateNotebook()
   private var supplements = StateSupplements()
+  /// What has not been handed on yet.
+  private var items: [TraceItem] = []
+  private var hasDeniedConfigurations = false
+  private var hasDeniedLogs = false
   /// The field for which the latest line is refused, if one is to blame.
   private var refusedKey: String?
   private var symbols: TraceSymbols { names.symbols }
@@ -50,7 +54,7 @@ package struct PrintedStateReader: TraceReader {
     file = names.symbols.file(lines.name)
     nameOfFile = ServerName.number(ofPath: lines.name).map(String.init)
     runs = RunDivision(names.symbols) { $0.serverName.flatMap(states.server) }
-    dialect.isDrafted = true
+    dialect.defaults = .ofPrints
     tally.tests = TesterOutput(expectsTests: true)
     tally.printedStates = PrintedStateNotes()
     states.add(lines)
@@ -59,10 +63,6 @@ package struct PrintedStateReader: TraceReader {
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     states.survey()
     if tally.lines == 0 { notebook.begin(states, of: lines, &tally) }
-    if tally.lines == 0, let (name, line) = states.uncompactedLog {
-      let position = SourcePosition(file: symbols.file(name), line: UInt32(clamping: line))
-      symbols.run.habits.ruleOut(.compactsSilently, by: position)
-    }
     defer { dialect.isGuess = states.isGuess || runs.mayHideRun }
     let lines = lines
     var length = 0
@@ -92,6 +92,15 @@ package struct PrintedStateReader: TraceReader {
     return true
   }
 
+  package mutating func takeItems() -> [TraceItem] {
+    defer { items = [] }
+    if supplements.mayMisstateVoters, !hasDeniedConfigurations {
+      hasDeniedConfigurations = true
+      items.append(.declaration(denied: .configurations))
+    }
+    return items
+  }
+
   /// Only the runner's last line may show that it prints nothing between two tests.
   private mutating func noteDoubtsAboutRuns() {
     tally.unmarkedRun = runs.unannounced ?? runs.remarked
@@ -107,13 +116,15 @@ package struct PrintedStateReader: TraceReader {
     }
   }
 
-  private func noteMixedRuns() {
+  private mutating func noteMixedRuns() {
+    var lines: [GroupID: SourcePosition] = [:]
     for (run, line) in runs.mixedRuns {
       let own = run ?? TraceSymbols.defaultGroup
       for group in [own] + runsOfGroups.filter({ $0.value == own }).keys {
-        symbols.run.mixedRuns[group] = SourcePosition(file: file, line: UInt32(clamping: line))
+        lines[group] = SourcePosition(file: file, line: UInt32(clamping: line))
       }
     }
+    items += lines.sorted { $0.key < $1.key }.map { .note(.mixedRuns($0.key, line: $0.value)) }
   }
 
   private mutating func read(_ whole: PrintedValue, _ line: LineReader.Line, into events: inout [TraceEvent])
@@ -279,6 +290,12 @@ package struct PrintedStateReader: TraceReader {
     }
     let reading = server.read(record, states, names)
     notebook.note(reading, of: record, in: owner.group, at: lines.unwrapping.line(of: number), states, &tally)
+    let losesLog =
+      (reading.hasUnreadLog || reading.hasUnplacedLog) && !reading.observation.lastLogIndex.isKnown
+    if losesLog, !hasDeniedLogs {
+      hasDeniedLogs = true
+      items.append(.declaration(denied: .everyLog))
+    }
     // A record may follow the start by several steps, so only a stated restart shows the recovered state.
     if showsRestart, !record.namesRestart {
       event.kind = .start

@@ -21,8 +21,10 @@ package final class PrintedStates {
   var openCommits = OpenCommits()
   /// Whether the program seems to compact its logs without printing where they begin.
   var hidesCompaction = false
-  /// The first record whose log is shorter than its commit index, if the sample shows that no log is compacted.
-  private(set) var uncompactedLog: (file: String, line: Int)?
+  /// Whether the sample has a log that is shorter than its commit index, and shows that it still begins with the first entry.
+  private(set) var takesShortLogAsWhole = false
+  /// Whether the user has declared the voters, so that no list is taken for them by its name alone.
+  package var hasDeclaredVoters = false
   /// Whether a field may mean something else.
   private(set) var isGuess = false
   private(set) var servers: Set<String> = []
@@ -146,8 +148,7 @@ package final class PrintedStates {
       records = found.map { completed($0) }
       if roleCodes != nil { _ = surveyEntries(of: records, places: places) }
     }
-    let uncompacted = CompactionSurvey(records, logs: entries, numbering).recordWithoutCompaction
-    uncompactedLog = uncompacted.map { places[$0] }
+    takesShortLogAsWhole = CompactionSurvey(records, logs: entries, numbering).hasShortWholeLog
     votes = PrintedVotes(records) { server(called: $0) != nil }
 
     if let (file, line) = places.first, let cause = doubt(about: found, logs: entries) {
@@ -230,7 +231,7 @@ package final class PrintedStates {
     // The fields of a pattern have keys such as `{term}`.
     readFields = fields.uniqued.filter { !$0.name.hasPrefix("{") }
     for key in voters.unreadKeys { unread.note(key: key) }
-    notes.takesShortLogAsWhole = uncompactedLog != nil
+    notes.takesShortLogAsWhole = takesShortLogAsWhole
     notes.leaderCode = roleCodes?.leader
     notes.termShift = logs.termShift
     notes.hasSentinel = numbering.hasSentinel

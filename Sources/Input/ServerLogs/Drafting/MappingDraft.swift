@@ -42,7 +42,6 @@ package struct MappingDraft {
       readers.append((lines.name, GuessingLogReader(lines, among: logs, names: names)))
     }
     // The judge checks what the mapping will give, which is no guess.
-    symbols.hasGuesses = false
     var judge = judge?(symbols)
     var shapes = DraftShapes()
     for (number, (path, reader)) in readers.enumerated() {

@@ -79,7 +79,6 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     file = symbols.file(lines.name)
     writers = FileWriters(ErrorKnowledge(), symbols)
     tally.tests = TesterOutput(expectsTests: true)
-    if logs.mapping.dialect.isGuess { symbols.hasGuesses = true }
     names.addFile(lines.name)
   }
 

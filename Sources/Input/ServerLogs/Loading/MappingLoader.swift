@@ -45,7 +45,7 @@ struct MappingLoader {
       try loadRecordOptions(fields)
       try Self.require(Self.autoKeys, in: root)
       parts.statedRules = StatedRules()
-      parts.dialect.isDrafted = true
+      parts.dialect.defaults = .ofPrints
       parts.hasOneServerPerFile = true
     } else if let (key, node) = Self.recordKeys.compactMap({ key in fields[key].map { (key, $0) } }).first {
       throw node.error(found: "the key \"\(key)\"", expected: "it only with lines: auto or lines: states")

@@ -12,6 +12,7 @@ package import TraceReading
 package struct FizzBeeReader: TraceReader {
   package var tally: ReadingTally { reader.tally }
   package var dialect: SourceDialect { reader.dialect }
+  package var behaviors: [GroupID: CheckedBehavior] { reader.behaviors }
 
   private var reader: BehaviorReader<FizzBeeSource>
   private var lacksCounterexample = false

@@ -38,18 +38,17 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
   private(set) var tally = ReadingTally()
   var interpreter: StateInterpreter
   var dialect: SourceDialect { interpreter.dialect }
+  var behaviors: [GroupID: CheckedBehavior] { interpreter.recorder.behaviors }
 
   private let lines: LineReader
   private let file: FileID
   private let mapping: SpecMapping
-  private let symbols: TraceSymbols
   private var source: Source?
   private var hasEnded = false
 
   init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
     self.lines = lines
     self.mapping = mapping
-    self.symbols = symbols
     file = symbols.file(lines.name)
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
     interpreter.firstNumber = Source.firstNumber
@@ -73,7 +72,7 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
       // Keep the events that precede the fault.
       finish(&events)
       // The last state that was read need not be the failing one.
-      symbols.run.behaviors[interpreter.group]?.isCutOff = true
+      interpreter.recorder.behaviors[interpreter.group]?.isCutOff = true
       throw error
     }
     guard hasEnded, let refusal = interpreter.refusal.take() else { return !hasEnded }
@@ -83,7 +82,7 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
 
   private mutating func finish(_ events: inout [TraceEvent]) {
     hasEnded = true
-    defer { source?.outcome.record(for: interpreter.group, in: symbols) }
     if let state = source?.finish() { interpreter.append(state, of: lines.name, to: &events) }
+    source?.outcome.record(for: interpreter.group, in: &interpreter.recorder)
   }
 }

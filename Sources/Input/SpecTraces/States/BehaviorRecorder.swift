@@ -1,11 +1,12 @@
 package import TraceEvents
 
-/// Keeps the states of an input's behaviors in `TraceSymbols.run.behaviors`, within a bound on memory.
+/// Keeps the states of a file's behaviors, within a bound on memory.
 ///
 /// The oldest states are dropped first, so those that remain are consecutive and end with the failing one.
 package struct BehaviorRecorder {
   /// The most servers, log entries, events and differences that the kept states may hold in all.
   var capacity = 400_000
+  package var behaviors: [GroupID: CheckedBehavior] = [:]
 
   private let symbols: TraceSymbols
   /// The groups that have states, the oldest first.
@@ -41,61 +42,61 @@ package struct BehaviorRecorder {
   package mutating func keep(_ kept: BehaviorState, in group: GroupID) {
     if size + kept.size > capacity { dropOldStates() }
     size += kept.size
-    symbols.run.behaviors[group]?.states.append(kept)
+    behaviors[group]?.states.append(kept)
   }
 
   /// Fills in the variables that have just been recognized, which have had the same values in all kept states.
-  func complete(_ concepts: [SpecConcept], from servers: SpecServers, in group: GroupID) {
-    var states = symbols.run.behaviors[group]?.states ?? []
+  mutating func complete(_ concepts: [SpecConcept], from servers: SpecServers, in group: GroupID) {
+    var states = behaviors[group]?.states ?? []
     for i in states.indices {
       for k in states[i].servers.indices {
         guard let server = servers[symbols[states[i].servers[k].id]] else { continue }
         states[i].servers[k].copy(concepts, from: server)
       }
     }
-    symbols.run.behaviors[group]?.states = states
+    behaviors[group]?.states = states
   }
 
   /// Records the first value that could be a configuration and is not understood.
-  func note(_ membership: SpecMembership, in group: GroupID) {
+  mutating func note(_ membership: SpecMembership, in group: GroupID) {
     let wasExplained = membership.unread == nil
-    if wasExplained { symbols.run.behaviors[group]?.unreadMembership = nil }
-    guard let unread = membership.unread, let behavior = symbols.run.behaviors[group],
+    if wasExplained { behaviors[group]?.unreadMembership = nil }
+    guard let unread = membership.unread, let behavior = behaviors[group],
       behavior.unreadMembership == nil,
       let state = unread.coversPast ? behavior.states.first : behavior.states.last
     else { return }
-    symbols.run.behaviors[group]?.unreadMembership = .init(variable: unread.variable, state: state.number)
+    behaviors[group]?.unreadMembership = .init(variable: unread.variable, state: state.number)
   }
 
   /// Says that all servers were voters in the kept states, or withdraws that assumption.
-  func revise(configuration: Observed<ConfigurationID>, in group: GroupID) {
-    var states = symbols.run.behaviors[group]?.states ?? []
+  mutating func revise(configuration: Observed<ConfigurationID>, in group: GroupID) {
+    var states = behaviors[group]?.states ?? []
     for i in states.indices {
       for k in states[i].servers.indices { states[i].servers[k].observation.configuration = configuration }
       for k in states[i].events.indices { states[i].events[k].observation.configuration = configuration }
     }
-    symbols.run.behaviors[group]?.states = states
+    behaviors[group]?.states = states
   }
 
-  /// Discards the states of an earlier reading of the same input.
+  /// Begins a behavior, and discards any earlier states of its group.
   package mutating func begin(_ group: GroupID) {
     groups.append(group)
     previous = nil
-    symbols.run.behaviors[group, default: CheckedBehavior()].states = []
-    symbols.run.behaviors[group]?.droppedStates = 0
+    behaviors[group, default: CheckedBehavior()].states = []
+    behaviors[group]?.droppedStates = 0
   }
 
   /// Frees half of the capacity, so that the cost of moving the other states is amortized.
   private mutating func dropOldStates() {
     while let group = groups.first {
-      let states = symbols.run.behaviors[group]?.states ?? []
+      let states = behaviors[group]?.states ?? []
       var count = 0
       while count < states.count, size > capacity / 2 {
         size -= states[count].size
         count += 1
       }
-      symbols.run.behaviors[group]?.states = Array(states[count...])
-      symbols.run.behaviors[group]?.droppedStates += count
+      behaviors[group]?.states = Array(states[count...])
+      behaviors[group]?.droppedStates += count
       guard count == states.count, groups.count > 1 else { return }
       groups.removeFirst()
     }

@@ -14,10 +14,10 @@ struct CheckerOutcome {
   }
 
   /// Adds the outcome to a group's behavior, if any of its states was read.
-  func record(for group: GroupID, in symbols: TraceSymbols) {
-    symbols.run.behaviors[group]?.checker = checker
-    symbols.run.behaviors[group]?.failure = failure
-    symbols.run.behaviors[group]?.rootModule = rootModule
-    symbols.run.behaviors[group]?.ending = ending
+  func record(for group: GroupID, in recorder: inout BehaviorRecorder) {
+    recorder.behaviors[group]?.checker = checker
+    recorder.behaviors[group]?.failure = failure
+    recorder.behaviors[group]?.rootModule = rootModule
+    recorder.behaviors[group]?.ending = ending
   }
 }

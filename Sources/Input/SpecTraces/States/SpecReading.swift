@@ -128,8 +128,9 @@ struct SpecReading {
       if server.log?.term(at: index) != .known(Term(term)) { server.commitIndex = .unknown }
     }
     server.configuration = membership.configuration(of: name, log: server.log, in: state, self)
-    server.volatile.votesGranted = layout.value(.votesGranted, of: name, in: state)
-    server.volatile.votesResponded = layout.value(.votesResponded, of: name, in: state)
+    server.volatile.votesGranted = layout.value(.votesGranted, of: name, in: state)?.asSet(of: layout.servers)
+    server.volatile.votesResponded = layout.value(.votesResponded, of: name, in: state)?.asSet(
+      of: layout.servers)
     server.volatile.nextIndex = indices(.nextIndex, of: name, in: state)
     server.volatile.matchIndex = indices(.matchIndex, of: name, in: state)
     return server

@@ -35,6 +35,15 @@ extension SpecValue {
     if case .text(let digits) = self { UInt64(digits) } else { integer.flatMap { UInt64(exactly: $0) } }
   }
 
+  /// The servers that a function to booleans maps to true; any other value is itself.
+  func asSet(of servers: some Collection<String>) -> SpecValue {
+    guard let pairs, pairs.allSatisfy({ $0.value.boolean != nil }) else { return self }
+    // The keys of a list count from 1, and those of its servers need not.
+    let hasServersAsKeys = pairs.allSatisfy { $0.key.serverName.map(servers.contains) == true }
+    guard hasServersAsKeys else { return self }
+    return .set(pairs.filter { $0.value.boolean == true }.map(\.key))
+  }
+
   var isNumber: Bool { integer != nil || naturalNumber != nil }
 
   var boolean: Bool? {

@@ -94,13 +94,13 @@ package struct StateInterpreter {
     var state = printed
     let qualifier = state.removeQualifier()
     let compared = compare(state)
-    symbols.run.behaviors[group]?.qualifier = qualifier
+    recorder.behaviors[group]?.qualifier = qualifier
     do throws(StateError) {
       if !onlyCompares { return try interpret(state, compared, &events) }
     } catch {
-      let isFirst = symbols.run.behaviors[group]?.states.isEmpty != false
+      let isFirst = recorder.behaviors[group]?.states.isEmpty != false
       if isFirst {
-        SpecInventory.describe(foreign: state, in: &symbols.run.behaviors[group, default: CheckedBehavior()])
+        SpecInventory.describe(foreign: state, in: &recorder.behaviors[group, default: CheckedBehavior()])
       }
       onlyCompares = isFirst && error.isAboutWholeState
       if !onlyCompares { refusal = refusal ?? error.reading(file: file, line: Int(state.position.line)) }
@@ -161,12 +161,12 @@ package struct StateInterpreter {
     kept.inventory.noteRoles(behavior.servers, after: self.behavior?.servers ?? [], behavior.state, layout)
     kept.inventory.describe(
       behavior.state, behavior.reading, commits: behavior.commitHistory?.variable,
-      in: &symbols.run.behaviors[group, default: CheckedBehavior()])
+      in: &recorder.behaviors[group, default: CheckedBehavior()])
     self.behavior = kept
   }
 
   /// Reads the last state again if the step to `state` reveals the meaning of further variables.
-  private func recognizeVariables(_ last: inout Behavior, _ state: SpecState) throws(StateError) {
+  private mutating func recognizeVariables(_ last: inout Behavior, _ state: SpecState) throws(StateError) {
     let concepts = last.recognition.recognize(from: last.state, to: state, &last.reading)
     guard !concepts.isEmpty else { return }
     last.servers = try last.reading.servers(in: last.state, after: (last.state, last.servers))
@@ -191,7 +191,7 @@ package struct StateInterpreter {
   }
 
   /// Corrects what was assumed of the voters in all states so far.
-  private func revise(_ last: inout Behavior, configuration: Observed<ConfigurationID>) {
+  private mutating func revise(_ last: inout Behavior, configuration: Observed<ConfigurationID>) {
     for i in last.servers.indices { last.servers[i].server.configuration = configuration }
     recorder.revise(configuration: configuration, in: group)
   }

@@ -8,6 +8,7 @@ package import TraceReading
 package struct ITFReader: TraceReader {
   package var tally: ReadingTally { reader.tally }
   package var dialect: SourceDialect { reader.dialect }
+  package var behaviors: [GroupID: CheckedBehavior] { reader.behaviors }
 
   private var reader: any TraceReader
 

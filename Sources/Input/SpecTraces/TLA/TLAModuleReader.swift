@@ -11,6 +11,7 @@ package import TraceReading
 package struct TLAModuleReader: TraceReader {
   package var tally: ReadingTally { reader.tally }
   package var dialect: SourceDialect { reader.dialect }
+  package var behaviors: [GroupID: CheckedBehavior] { reader.behaviors }
 
   private var reader: any TraceReader
 

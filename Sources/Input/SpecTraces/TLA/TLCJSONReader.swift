@@ -10,6 +10,7 @@ package import TraceReading
 package struct TLCJSONReader: TraceReader {
   package var tally: ReadingTally { reader.tally }
   package var dialect: SourceDialect { reader.dialect }
+  package var behaviors: [GroupID: CheckedBehavior] { reader.behaviors }
 
   private var reader: BehaviorReader<DocumentSource<TLCJSONScanner>>
 

@@ -14,10 +14,10 @@ package struct TLCTextReader: TraceReader {
 
   package private(set) var tally = ReadingTally()
   package var dialect: SourceDialect { interpreter.dialect }
+  package var behaviors: [GroupID: CheckedBehavior] { interpreter.recorder.behaviors }
 
   private let lines: LineReader
   private let file: FileID
-  private let symbols: TraceSymbols
   private var interpreter: StateInterpreter
   private var outcome = CheckerOutcome(checker: "TLC")
   /// The failure whose behavior comes next.
@@ -41,7 +41,6 @@ package struct TLCTextReader: TraceReader {
   /// Interns names in `symbols`, which all readers of an input share.
   package init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
     self.lines = lines
-    self.symbols = symbols
     keepsText = mapping.collector != nil
     file = symbols.file(lines.name)
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
@@ -133,7 +132,7 @@ package struct TLCTextReader: TraceReader {
     case .loop(let number, let action): outcome.close(from: lastNumber, to: number, by: action)
     case nil: return errorText.note(remark)
     }
-    outcome.record(for: interpreter.group, in: symbols)
+    outcome.record(for: interpreter.group, in: &interpreter.recorder)
   }
 
   /// Emits the events of the gathered state; a header without values is only a remark of TLC.
@@ -169,8 +168,8 @@ package struct TLCTextReader: TraceReader {
       state.definition = header.action
       if keepsText { state.printedText = String(decoding: text, as: UTF8.self) }
       interpreter.append(state, of: lines.name, to: &events)
-      outcome.record(for: interpreter.group, in: symbols)
-      symbols.run.behaviors[interpreter.group]?.isCutOff = false
+      outcome.record(for: interpreter.group, in: &interpreter.recorder)
+      interpreter.recorder.behaviors[interpreter.group]?.isCutOff = false
     } catch {
       interpreter.forgetState()
       variables = [:]
@@ -193,7 +192,7 @@ package struct TLCTextReader: TraceReader {
   }
 
   /// Notes that the latest state need not be the failing one, until a further state is read.
-  private func noteCut() { symbols.run.behaviors[interpreter.group]?.isCutOff = true }
+  private mutating func noteCut() { interpreter.recorder.behaviors[interpreter.group]?.isCutOff = true }
 
   private mutating func loseState() {
     noteCut()

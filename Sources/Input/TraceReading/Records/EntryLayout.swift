@@ -59,10 +59,31 @@ package struct EntryLayout {
     var asTerm = Count()
     var asNewTerm = Count()
     var asIndex = Count()
+    /// The latest term that a leader has put into this column of a new entry.
+    private var latestTerm: Int?
+    private var hasRepeatedTerm = false
+    private var hasChangedTerm = false
+
+    init(number: Int) { self.number = number }
 
     var termMisfits: Int { asTerm.misfits + asNewTerm.misfits }
-    var mayBeTerm: Bool { asTerm.mostlyFits && asNewTerm.mostlyFits }
+    var mayBeTerm: Bool { asNewTerm.mostlyFits && (asTerm.mostlyFits || followsTerms) }
     var mayBeIndex: Bool { asIndex.all > 0 && asIndex.misfits == 0 }
+
+    /// Whether it stays and changes with its leaders' terms, as no command or index does.
+    ///
+    /// One entry with too high a term stays in the logs, and so makes any number of records misfit.
+    private var followsTerms: Bool { hasRepeatedTerm && hasChangedTerm }
+
+    mutating func note(new entry: PrintedEntry?, createdIn term: Int) {
+      let isTerm = entry?.number(at: number) == term
+      asNewTerm.add(fits: isTerm)
+      // An entry's only field may be a command that happens to equal the term.
+      guard isTerm, entry?.fields.count ?? 0 > 1 else { return }
+      if latestTerm == term { hasRepeatedTerm = true }
+      if latestTerm.isKnownToDiffer(from: term) { hasChangedTerm = true }
+      latestTerm = term
+    }
   }
 
   private static let keyCountMaximum = 1000
@@ -88,7 +109,7 @@ package struct EntryLayout {
       let column = columns[i].number
       columns[i].asTerm.add(fits: entries.allSatisfy { $0.number(at: column) ?? .max <= max(bounds.term, 0) })
       if bounds.createsLast {
-        columns[i].asNewTerm.add(fits: entries.last?.number(at: column) == bounds.term)
+        columns[i].note(new: entries.last, createdIn: bounds.term)
       }
       let start = first.number(at: column) ?? .min
       let mayStart =

@@ -54,31 +54,31 @@ struct LoopRounds {
   }
 
   /// Whether the message from which the step was due is the other half of the argument.
-  private static func needsOpening(_ failure: ProgressFailure, _ pattern: LoopRecorder.Pattern) -> Bool {
+  private static func needsOpening(_ failure: Stall, _ pattern: LoopRecorder.Pattern) -> Bool {
     if case .rejectedBy = pattern { return false }
     return pattern != .refusedVotes && failure.kind != .noElection
   }
 
   /// The first two; of elections, which may also fail for good reasons, those that the report cites.
-  private static func rounds(of loop: LoopRecorder, _ failure: ProgressFailure) -> [LoopRecorder.Attempt] {
+  private static func rounds(of loop: LoopRecorder, _ failure: Stall) -> [LoopRecorder.Attempt] {
     let own = loop.attempts.filter {
       $0.request.source == failure.server || $0.request.destination == .known(failure.server)
     }
     switch loop.pattern {
     case .campaigns:
-      let last = failure.lines.max()
+      let last = loop.lines.max()
       return own.filter {
-        failure.kind == .timerNotReset
+        failure.warningKind == .timerNotReset
           ? $0.lines.contains { $0.position == last } : $0.request.term == .known(failure.term)
       }
       .suffix(1)
-    case .refusedVotes where failure.kind == .voteRefused:
+    case .refusedVotes where failure.warningKind == .voteRefused:
       let cited = own.filter { $0.lines.contains { loop.cited.contains($0.position) } }
       let refusals = own.filter {
         $0.request.source == failure.peer && $0.position < cited.first?.position ?? $0.position
       }
       return cited.count > 1 ? Array(cited.prefix(2)) : refusals.suffix(1) + cited
-    case .refusedVotes: return Array(own.filter { $0.position >= failure.lines[0] }.prefix(2))
+    case .refusedVotes: return Array(own.filter { $0.position >= loop.lines[0] }.prefix(2))
     default:
       func peer(_ message: Message) -> ServerID? {
         message.source == failure.server ? message.destination.value : message.source
@@ -122,7 +122,7 @@ struct LoopRounds {
   /// The lines that are drawn.
   var lines: [SourcePosition] {
     let drawn = rows.compactMap { if case .arrow(let line) = $0 { line.position } else { nil } }
-    return drawn.isEmpty ? says.failure.lines : drawn.sorted()
+    return drawn.isEmpty ? loop.lines : drawn.sorted()
   }
 
   func draw(on page: inout Page) {
@@ -186,7 +186,7 @@ struct LoopRounds {
       y += block.height + 5
     }
     let own = rounds.flatMap(\.lines).filter { $0.message.source == says.failure.server }.map(\.position)
-    if let code = (says.failure.lines.reversed() + own).lazy.compactMap(\.caller).first {
+    if let code = (loop.lines.reversed() + own).lazy.compactMap(\.caller).first {
       let style = TextStyle(size: 13, isCode: true)
       canvas.label("Look at", x: x, y: y + 10, .paragraph.coloured(Palette.darkGrey))
       canvas.label(style.clipped(says.words.text(code), width: room), x: x, y: y + 28, style)

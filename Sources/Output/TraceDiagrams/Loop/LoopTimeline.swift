@@ -26,7 +26,7 @@ struct LoopTimeline {
     clock = scene.clock
     rounds = LoopRounds(loop, words)
     let lanes = scene.servers.map { $0.roles(isTest: true) }
-    let first = loop.failure?.lines.min().flatMap { scene.clock.at($0, of: loop.failure?.server) }
+    let first = loop.lines.min().flatMap { scene.clock.at($0, of: loop.failure?.server) }
     let end =
       Self.cleanUp(in: scene).flatMap { $0 > first ?? scene.range.lowerBound ? $0 : nil }
       ?? scene.range.upperBound
@@ -122,7 +122,7 @@ struct LoopTimeline {
   ) {
     guard let failure = loop.failure else { return }
     let says = LoopWords(failure: failure, words: words)
-    let cited = failure.lines.compactMap { clock.at($0, of: failure.server) }.map {
+    let cited = loop.lines.compactMap { clock.at($0, of: failure.server) }.map {
       chart.axis.x(WallTime(position: $0))
     }
     let xs = marks.isEmpty ? cited : marks.map(\.x)
@@ -158,7 +158,7 @@ struct LoopTimeline {
     if marks.isEmpty, let failure = loop.failure,
       let y = chart.middle(of: words.name(failure.server), top: top)
     {
-      let xs = failure.lines.compactMap { clock.at($0, of: failure.server) }.map {
+      let xs = loop.lines.compactMap { clock.at($0, of: failure.server) }.map {
         chart.axis.x(WallTime(position: $0))
       }
       let left = xs.min() ?? 0

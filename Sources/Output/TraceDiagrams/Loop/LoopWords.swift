@@ -4,7 +4,7 @@ import TraceWording
 
 /// The few words of a loop's diagram.
 struct LoopWords {
-  let failure: ProgressFailure
+  let failure: Stall
   let words: StatisticsSentences
 
   private var n: String { words.name(failure.server) }
@@ -79,7 +79,10 @@ struct LoopWords {
     case .noElectionStarted:
       return (
         "\(n) must start an election:",
-        ["term \(failure.term) has no leader", "\(words.few(failure.voters)) keep running"]
+        [
+          "term \(failure.term) has no leader",
+          "\(words.few(failure.voters)) keep \(failure.restartCount > 0 ? "restarting" : "running")",
+        ]
       )
     case .entryNotCopied:
       return (
@@ -99,12 +102,12 @@ struct LoopWords {
         "\(n) must commit entry \(due):",
         ["it follows \(peer) in term \(failure.term)", "\(peer) has committed it"]
       )
-    case .voteRefused:
+    case .voteRefused(let candidateLog, let ownLog):
       let logs =
-        "the candidate's log (\(end(failure.logs[0]))) is at least as up-to-date as its own (\(end(failure.logs[1])))"
+        "the candidate's log (\(end(candidateLog))) is at least as up-to-date as its own (\(end(ownLog)))"
       return ("\(n) must grant the vote:", ["no message shows another vote in term \(failure.term)", logs])
-    case .splitVotes, .equalTimeouts:
-      let waits = failure.waits.map {
+    case .splitVotes(let range), .equalTimeouts(let range, _):
+      let waits = range.map {
         [$0.lowerBound, $0.upperBound].map(DurationWords.rough).uniqued.joined(separator: " to ")
       }
       return (
@@ -150,10 +153,13 @@ struct LoopWords {
         "A leader can skip a whole term at once. Here:",
         ["each rejection moves it back by one entry", "\(peer) does not catch up before the end"]
       )
-    case .entriesRejected:
+    case .entriesRejected(let afterSnapshot):
       return (
         "\(n) must accept the request:",
-        ["its log ends at entry \(shown)", "the request follows exactly that entry"]
+        [
+          "its \(afterSnapshot ? "snapshot" : "log") ends at entry \(shown)",
+          "the request follows exactly that entry",
+        ]
       )
     case .commitIgnored:
       return ("\(n) must commit entry \(due):", ["it has accepted a request that commits it"])

@@ -6,7 +6,7 @@ import TraceWording
 extension PerfettoPeriod {
   /// What the timelines of a trace show: each server's conditions, the outages and the incidents.
   package static func all(in result: CheckResult) -> [PerfettoPeriod] {
-    let words = StatisticsSentences(forDiagrams: result.symbols)
+    let words = StatisticsSentences(forDiagrams: result)
     return result.diagnosedClusters.flatMap { cluster -> [PerfettoPeriod] in
       guard case let clock = TimelineClock(cluster, marked: []), clock.scale == .time else { return [] }
       let conditions = ServerPeriods.all(in: cluster, clock).flatMap { server in

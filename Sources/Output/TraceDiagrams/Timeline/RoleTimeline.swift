@@ -54,7 +54,7 @@ struct RoleTimeline {
         group, words: words, marked: own.map(\.position), userMarks: userMarks, period: report.period)
       let isUnnamed = symbols.isUnnamed(group.group) && (report.groups.count == 1 || group.isOneOfSeveral)
       let title =
-        symbols.run.lifetimes.number(of: group.group) != nil
+        symbols.lifetimeNames.numbers[group.group] != nil
         ? words.heading(of: group) : isUnnamed ? nil : "Group \(words.sentences.name(group.group))"
       add(
         scene, leaderships: group.history.leaderships.suffix(Thresholds.detail), title: title,
@@ -75,17 +75,16 @@ struct RoleTimeline {
   private static func home(
     of mark: StoryMark, among groups: [StatisticsReport.Group], _ story: GroupID?, _ symbols: TraceSymbols
   ) -> GroupID? {
-    guard let story, symbols.run.lifetimes.number(of: story) != nil,
-      symbols.run.lifetimes.beginning(of: story)?.beginnings.contains(where: { $0.position == mark.position })
-        != true
-    else { return story }
+    guard let story, symbols.lifetimeNames.numbers[story] != nil else { return story }
+    let beginnings = groups.filter { $0.group == story }.compactMap(\.beginning).flatMap(\.beginnings)
+    guard !beginnings.contains(where: { $0.position == mark.position }) else { return story }
     return groups.filter { lifetime in
       symbols.source(of: lifetime.group) == symbols.source(of: story)
         && lifetime.timeline.lanes.flatMap(\.stamps).contains {
           $0.position.file == mark.position.file && $0.position <= mark.position
         }
     }.map(\.group).max {
-      symbols.run.lifetimes.number(of: $0) ?? 0 < symbols.run.lifetimes.number(of: $1) ?? 0
+      symbols.lifetimeNames.numbers[$0] ?? 0 < symbols.lifetimeNames.numbers[$1] ?? 0
     }
       ?? story
   }
@@ -177,7 +176,7 @@ struct RoleTimeline {
       sections.allSatisfy(\.chart.axis.isToScale) ? nil : "The axis is not to scale.",
       sections.contains { $0.scale == .time }
         ? "Times are by each server's own clock\(hasShifts ? ", some shifted by an estimate" : "")." : nil,
-      words.sentences.symbols.hasGuesses
+      words.recording.hasGuesses
         ? "The roles are guessed."
         : sections.contains(where: \.chart.hasGuess) ? "A gray dashed outline marks a guess." : nil,
       sections.first?.chart.briefLeaderships,

@@ -20,7 +20,7 @@ package struct TimelinePage {
     _ result: CheckResult, filter: EventFilter, notes: PictureNotes = PictureNotes(), isWhole: Bool = false,
     loop: LoopRecorder? = nil
   ) {
-    let words = StatisticsSentences(forDiagrams: result.symbols)
+    let words = StatisticsSentences(forDiagrams: result)
     if let behavior = DrawnBehavior(result, group: filter.group) {
       let marks = StoryMarks(result, behavior: behavior, title: notes.title)
       self.init(RoleTimeline(behavior, words, marks: marks, servers: filter.servers), marks.heading)
@@ -56,7 +56,7 @@ package struct TimelinePage {
 
   /// The whole history, for `stats`.
   init(_ report: StatisticsReport, context: ReportContext) {
-    let words = StatisticsSentences(forDiagrams: context.symbols)
+    let words = StatisticsSentences(forDiagrams: context.symbols, context.recording)
     if context.symbols.hasServerLogs, let account = ClusterAccount(report, context: context),
       let lanes = PhaseLanes(account.course, words),
       case let focus = Focus(account),
@@ -69,7 +69,7 @@ package struct TimelinePage {
     } else {
       let roles = RoleTimeline(
         report, words, filter: EventFilter(), marks: nil, userMarks: [],
-        isTest: context.symbols.run.kind == .test)
+        isTest: context.recording.kind == .test)
       self.init(roles, PictureHeading(title: "Roles and terms"))
     }
   }

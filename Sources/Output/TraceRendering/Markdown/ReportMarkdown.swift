@@ -77,7 +77,7 @@ package struct ReportMarkdown {
     let steps = story.steps(atMost: Self.witnessMaximum)
     let rows = (story.failures + steps).map { step in
       let text =
-        step.line.flatMap(context.symbols.quotation(ofLine:)).map { "<br>" + MarkdownText.escaped($0) } ?? ""
+        step.line.flatMap(context.quotation(ofLine:)).map { "<br>" + MarkdownText.escaped($0) } ?? ""
       let event = MarkdownText.escaped(step.sentence) + (step.isWrong ? " **(wrong)**" : "")
       return [place(step.line), event + text]
     }

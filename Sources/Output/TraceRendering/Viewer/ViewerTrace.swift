@@ -34,7 +34,7 @@ package struct ViewerTrace {
         conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
         account: headline.cluster, course: course,
         scene: told?.group == group ? told?.scene : nil,
-        words: StatisticsSentences(forDiagrams: symbols))
+        words: StatisticsSentences(forDiagrams: recording.result))
     }
     var findings = recording.findings
     let (chosen, beatMarks) = recording.beats
@@ -47,7 +47,7 @@ package struct ViewerTrace {
     self.runs = runs
     self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
     let values = findings.first?.details.first { $0.label == "Values:" }?.text
-    firstScreen = ViewerReport(headline, values: values, recording.result.diagnosis, symbols)
+    firstScreen = ViewerReport(headline, values: values, recording.result)
     lines = SourceLines(of: runs, recording, citing: firstScreen.lines)
   }
 
@@ -107,7 +107,7 @@ package struct ViewerTrace {
       writeReport(to: &json)
       firstScreen.write(to: &json, runs: runs, DerivationJSON(symbols: context.symbols, lines: lines))
       json.member("isFromLogs", headline.behavior == nil && (context.isFromLogs || report.isGuess))
-      let isTest = context.symbols.run.kind == .test || findings.contains { $0.finding.failedTest != nil }
+      let isTest = context.recording.kind == .test || findings.contains { $0.finding.failedTest != nil }
       json.member("isTest", isTest)
       writeIDs(words.sentences, to: &json)
       if let key = words.sentences.shortenedNames { json.member("names", key) }
@@ -116,7 +116,8 @@ package struct ViewerTrace {
       json.objects("findings", findings) { json, finding in write(finding, to: &json) }
       json.objects("runs", Array(runs.indices)) { json, number in
         let lanes = (finalStates[runs[number].group] ?? []).map { (server: $0.key.server, state: $0.value) }
-        RunJSON(runs[number], finalStates: lanes, words: words).write(to: &json, texts: &texts, lines: lines)
+        RunJSON(runs[number], finalStates: lanes, test: report.recording.test, words: words)
+          .write(to: &json, texts: &texts, lines: lines)
         writeViolations(of: number, to: &json)
         json.rows("userMarks", notes.marks) { json, mark in
           for time in [mark.time, mark.end ?? mark.time] {

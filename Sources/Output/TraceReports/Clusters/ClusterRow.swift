@@ -132,7 +132,7 @@ package struct ClusterRow: Sendable {
       state = headline.state
     }
     if standing >= .warned { uncheckedParts = context.uncheckedParts(of: result.report) }
-    isModel = result.symbols.run.kind == .model
+    isModel = result.report.recording.kind == .model
     if standing == .violates {
       let steps = (result.report.conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.rule.name)
       brokenRules = (finding.asList + steps).map(Rule.displayName(for:)).uniqued
@@ -180,7 +180,7 @@ package struct ClusterRow: Sendable {
     if result.report.suspectsViolation { return diagnosis.warnings.first?.kind.name }
     if let finding = result.report.leadingFinding(diagnosis) {
       guard finding.isRefutation, let behavior = headline.behavior else { return finding.name }
-      return behavior.wrongStep?.kind ?? ConformanceDescription.name
+      return behavior.wrongStep?.name ?? ConformanceDescription.name
     }
     if let cause = headline.cluster?.current.first?.cause ?? diagnosis.leadingIncident?.cause {
       return cause.name

@@ -38,10 +38,10 @@ package enum LiveJSON {
       line(of: violation, report)
     case .suspicion(let violation, _) where report.report.isConditional:
       line(of: violation, report)
-    case .suspicion(let violation, let excuse):
+    case .suspicion(let violation, let premise):
       line("suspicion") {
-        $0.member("unless", excuse.rawValue)
-        $0.member("says", excuse.sentence)
+        $0.member("unless", premise.revocation.name)
+        $0.member("says", premise.caveat)
         write(violation, report, to: &$0)
       }
 

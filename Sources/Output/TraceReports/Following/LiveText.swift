@@ -62,10 +62,10 @@ package struct LiveText {
     case .violation(let violation):
       writeHeading(report.violationWord, violation, to: &page)
       write(violation.witnesses, blaming: violation.blamedLine, rows, to: &page)
-    case .suspicion(let violation, let excuse):
+    case .suspicion(let violation, let premise):
       writeHeading(TextSpan("SUSPECTED", .undecided), violation, to: &page)
       write(violation.witnesses, blaming: nil, rows, to: &page)
-      if !report.isConditional { page.paragraph(excuse.sentence, indent: 2) }
+      if !report.isConditional { page.paragraph(premise.caveat, indent: 2) }
     case .confirmation(let violation):
       writeHeading(report.violationWord, violation, remark: "(suspected above)", to: &page)
 
@@ -136,16 +136,17 @@ package struct LiveText {
   }
 }
 
-extension PossibleExcuse {
-  var sentence: String {
-    let condition =
-      switch self {
-      case .clusterRecreated: "that the whole cluster was re-created"
-      case .membershipChanged: "another membership"
-      case .writesAreNotLogged: "that the server does not log every write"
-      }
-    return "This is a violation unless later lines show \(condition)."
+extension Needs {
+  /// What later lines would have to show to take back a revocable premise, and its name in JSON.
+  var revocation: (name: String, clause: String) {
+    switch self {
+    case .survivor: ("clusterRecreated", "that the whole cluster was re-created")
+    case .fixedVoters: ("membershipChanged", "another membership")
+    default: ("writesAreNotLogged", "that the server does not log every write")
+    }
   }
+
+  var caveat: String { "This is a violation unless later lines show \(revocation.clause)." }
 }
 
 extension Announcement {

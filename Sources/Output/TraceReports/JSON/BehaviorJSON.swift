@@ -25,13 +25,13 @@ struct BehaviorJSON {
     writer.member("unreadFrom", behavior.unreadMembership?.state)
     if case .loop(let first, _) = behavior.ending { writer.member("loopsTo", first) }
     if behavior.ending == .stuttering { writer.member("stutters", true) }
-    if let step = account.wrongStep {
-      writer.object("wrongStep") { write(step, to: &$0) }
-      writer.member("explainsFailure", account.story.explainsFailure)
+    if let fault = account.fault {
+      writer.object("wrongStep") { write(fault.finding, to: &$0) }
+      writer.member("explainsFailure", fault.explainsFailure)
     }
     writer.objects("steps", account.steps) { write(state: $1, to: &$0) }
-    writer.member("dependencies", account.story.dependencies)
-    writer.objects("otherWrongSteps", account.story.unrelated) { write($1, to: &$0) }
+    writer.member("dependencies", account.told.dependencies)
+    writer.objects("otherWrongSteps", account.otherSteps) { write($1, to: &$0) }
     writer.objects("usedVariables", behavior.usedVariables.sorted { $0.key < $1.key }) {
       $0.member("part", $1.key)
       $0.member("variable", $1.value)
@@ -42,25 +42,27 @@ struct BehaviorJSON {
   }
 
   /// Writes the members of `story`, which reports of every kind have.
-  func writeStory(of step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
+  func writeStory(of fault: Fault, to writer: inout JSONWriter) {
+    let wrongState = account.behavior.state(of: fault.finding)
+    let evidence = account.behavior.evidence(for: fault.finding)
     let names = UniqueNames(symbols)
-    writer.member("cause", account.words.cause(step))
-    writer.member("causeIsCertain", step.isCertain)
+    writer.member("cause", account.words.cause(fault.finding))
+    writer.member("causeIsCertain", fault.isCertain)
     writer.objects("steps", account.steps.compactMap { account.words[$0] }.filter { !$0.events.isEmpty }) {
       element, state in
-      let isWrong = state.number == step.state
+      let isWrong = state.number == wrongState
       element.members(of: state.position, symbols)
-      element.member("server", names[isWrong ? step.server : state.events[0].server])
-      element.member("part", isWrong ? "cause" : step.evidence.contains(state.number) ? "proof" : "context")
+      element.member("server", names[isWrong ? fault.step.server : state.events[0].server])
+      element.member("part", isWrong ? "cause" : evidence.contains(state.number) ? "proof" : "context")
       element.member("role", account.told.steps.first { $0.state == state.number }?.part.rawValue)
       element.member("says", account.words.effect(of: state))
     }
   }
 
-  private func write(_ step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
-    write(state: step.state, to: &writer)
-    writer.member("server", UniqueNames(symbols)[step.server])
-    writer.member("rule", step.kind)
+  private func write(_ step: Finding, to writer: inout JSONWriter) {
+    write(state: account.behavior.state(of: step), to: &writer)
+    writer.member("server", UniqueNames(symbols)[step.lastLine.server])
+    writer.member("rule", step.name)
     writer.member("says", account.words.headline(step))
     writer.member("cause", account.words.cause(step))
   }

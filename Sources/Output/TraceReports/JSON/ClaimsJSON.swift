@@ -16,7 +16,7 @@ struct ClaimsJSON {
       }
     }
     let omitted = groups.reduce(0) { $0 + ($1.ledger?.omittedCount ?? $1.history.leaderships.count) }
-    if omitted > 0, symbols.run.kind != .model { writer.member("omittedFromClaims", omitted) }
+    if omitted > 0, situation.words.recording.kind != .model { writer.member("omittedFromClaims", omitted) }
   }
 
   private func write(_ claim: Claim, of group: GroupID, to writer: inout JSONWriter) {

@@ -37,8 +37,8 @@ struct DiagnosisJSON {
     guard let story = diagnosis.story else { return }
     writer.object("story") { writer in
       writer.member("group", symbols[story.group])
-      if let behavior, let step = behavior.account.wrongStep {
-        behavior.writeStory(of: step, to: &writer)
+      if let behavior, let fault = behavior.account.fault {
+        behavior.writeStory(of: fault, to: &writer)
       } else {
         write(story, to: &writer)
       }
@@ -76,7 +76,8 @@ struct DiagnosisJSON {
     // A model's election needs no cause: the action was enabled.
     writer.member(
       "says",
-      symbols.run.kind == .model ? "elected by a step of the model" : group.history.cause(of: index, words))
+      words.recording.kind == .model
+        ? "elected by a step of the model" : group.history.cause(of: index, words))
   }
 
   private func write(_ warnings: [ClusterWarning], to writer: inout JSONWriter) {
@@ -103,7 +104,7 @@ struct DiagnosisJSON {
       writer.member("server", names[line.server])
       writer.member("says", words.sentences.sentence(line))
     }
-    writer.member("rule", fault.rule.rawValue)
+    writer.member("rule", fault.rule?.rawValue)
     writer.member("says", words.sentences.explanation(of: fault).headline)
     writer.member("isCertain", fault.isCertain)
     writer.object("step") { write(fault.step, to: &$0) }

@@ -10,7 +10,7 @@ struct HistoryJSON {
   func write(_ group: StatisticsReport.Group, to writer: inout JSONWriter) {
     let history = group.history
     writer.member("group", symbols[group.group])
-    if let lifetime = symbols.run.lifetimes.beginning(of: group.group) {
+    if let lifetime = group.beginning {
       writer.object("lifetime") {
         $0.member("number", lifetime.number)
         $0.member("succeeds", symbols[lifetime.predecessor])

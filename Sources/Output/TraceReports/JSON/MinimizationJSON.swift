@@ -87,7 +87,7 @@ package struct MinimizationJSON {
         writer.member("arguments", action.arguments)
       }
       writer.member("says", table.words.effect(of: table.words[state.number] ?? state))
-      writer.member("isDeviation", state.number == account.wrongStep?.state)
+      writer.member("isDeviation", state.number == account.wrongState)
     }
   }
 

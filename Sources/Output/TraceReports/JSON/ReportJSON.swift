@@ -67,7 +67,7 @@ package struct ReportJSON {
     if let reason = InconclusiveReason(report, context: context) {
       writer.object("inconclusive") { reason.write(to: &$0) }
     }
-    writer.member("kind", context.symbols.run.kind?.rawValue)
+    writer.member("kind", context.recording.kind?.rawValue)
     if report.isGuess { writer.member("guess", true) }
     writer.member("events", report.events)
     writer.member("servers", report.servers.map { names[$0] })
@@ -174,7 +174,7 @@ package struct ReportJSON {
       writer.place(of: witness.position, context.symbols)
       writer.member("server", names[witness.server])
       writer.member("says", sentences.sentence(witness))
-      writer.member("text", context.symbols.text(ofLine: witness.position))
+      writer.member("text", context.text(ofLine: witness.position))
       let lines = context.symbols.located(witness.position).context.numbers
       if !lines.isEmpty { writer.member("contextLines", lines) }
     }
@@ -208,7 +208,7 @@ package struct ReportJSON {
           writer.member("meaning", field.meaning)
         }
       }
-      let fall = lines(report.excusedStates.commitFall.asList, in: input.file).first
+      let fall = lines(report.excusedStates.firstFall.asList, in: input.file).first
       writer.member("ignoredDecreaseLine", input.tally.ignoredDecreaseLine ?? fall)
       if let stated = input.tally.statedVerdict {
         writer.object("statedVerdict") {

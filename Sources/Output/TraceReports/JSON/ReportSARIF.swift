@@ -65,7 +65,7 @@ package struct ReportSARIF {
   private var violations: [SARIFResult] {
     let all = report.distinctFindings.map { result(of: $0) }
     guard let account = BehaviorAccount(report, context: context), let step = account.wrongStep,
-      let state = account.words[step.state], let violation = account.violation
+      let state = account.words[account.behavior.state(of: step)], let violation = account.violation
     else { return leading(faultResult, among: all) }
     let wrong = SARIFResult(
       rule: violation.checkName, level: .error,
@@ -108,7 +108,7 @@ package struct ReportSARIF {
       rules.append(
         SARIFRun.Rule(id: ConformanceDescription.name, summary: summary, why: ConformanceDescription.why))
     }
-    let isTest = context.symbols.run.kind == .test
+    let isTest = context.recording.kind == .test
     rules += warnings.map(\.kind).uniqued.map { kind in
       let isWithheld = !isTest && warnings.contains { $0.kind == kind && $0.isRepairWithheld }
       let advice = isWithheld ? DataRisk.precaution : kind.advice(isTest: isTest)
@@ -131,7 +131,7 @@ package struct ReportSARIF {
 
   private func result(of reason: InconclusiveReason) -> SARIFResult {
     let proof = reason.lines.map { (location: location($0.position), message: $0.says) }
-    let suspected = report.suspicion.map { location($0.faulty.step.position) }
+    let suspected = report.suspicion.map { location($0.step.position) }
     let code = suspected?.code == nil ? nil : suspected.asList
     return SARIFResult(
       rule: SARIFRun.Rule.inconclusive.id, level: .error,

@@ -10,7 +10,7 @@ struct SituationJSON {
   private var symbols: TraceSymbols { words.sentences.symbols }
 
   func write(_ clusters: [StatisticsReport.Group], _ course: ClusterCourse?, to writer: inout JSONWriter) {
-    guard !clusters.isEmpty || symbols.run.kind == .model else { return }
+    guard !clusters.isEmpty || words.recording.kind == .model else { return }
     writer.array("incidents") { list in
       for group in clusters {
         for incident in group.incidents { list.object { write(incident, of: group, to: &$0) } }

@@ -25,7 +25,7 @@ package struct StatisticsJSON {
   package var text: String {
     JSONWriter.document { writer in
       writer.member("schema", Self.schema)
-      if context.symbols.hasGuesses { writer.member("guess", true) }
+      if context.recording.hasGuesses { writer.member("guess", true) }
       let course = context.course(of: report.ignoringMissingErrors)
       writer.member("state", course?.phase.state?.word)
       if report.lacksErrorLines { writer.member("lacksErrorLines", true) }

@@ -58,12 +58,14 @@ package struct MinimizationSummary {
 
   /// Which of the input's behaviors was minimized; nil if there is one.
   var choice: String? {
-    minimization.counterexample.flatMap { BehaviorAccount.choice(of: $0.group, symbols) }
+    minimization.counterexample.flatMap {
+      BehaviorAccount.choice(of: $0.group, among: minimization.originalBehaviors)
+    }
   }
 
   /// The behavior that was minimized.
   var original: BehaviorSentences? {
-    minimization.counterexample.flatMap { symbols.run.behaviors[$0.group] }.map {
+    minimization.counterexample.flatMap { minimization.originalBehaviors[$0.group] }.map {
       BehaviorSentences($0, sentences: Sentences(symbols: symbols))
     }
   }

@@ -54,11 +54,11 @@ package struct MinimizationText {
       page.paragraph(remark, .undecided, hanging: 2)
     }
     let trust = summary.report.guess == .trusted ? [GuessWords.option] : []
+    let recording = minimization.result.recording
     let voters: [String] =
-      switch summary.symbols.run.voters {
+      switch recording.voters {
       // The result has them as its configuration.
-      case _
-      where summary.symbols.run.declaresEveryStep && !summary.symbols.run.declaredConfigurations.isEmpty: []
+      case _ where recording.grants(.voters) && !recording.configurations.isEmpty: []
       case .count(let count)?: ["--voters", "\(count)"]
       case .names(let names)?: ["--voters", ShellCommand.quote(names.joined(separator: ","))]
       case nil: []
@@ -197,7 +197,7 @@ package struct MinimizationText {
     guard let excerpt = ExcerptSteps(summary, story: story) else {
       return [frame.heading, screen.steps(of: story, .standard), conclusion] + ending
     }
-    let list = section { excerpt.write(with: StoryList(rows: frame.rows, symbols: context.symbols), to: &$0) }
+    let list = section { excerpt.write(with: StoryList(rows: frame.rows, context: context), to: &$0) }
     let inOrder = [frame.heading, list, conclusion]
     let fitsScreen =
       TextPage(width: options.width, joining: [result] + inOrder).height <= options.heightMaximum

@@ -22,7 +22,7 @@ extension ReportText {
       return .explain("guess")
     }
     // The author of a program can change its prints.
-    if context.symbols.run.kind == .test { return .explain(StatePrint.topic) }
+    if context.recording.kind == .test { return .explain(StatePrint.topic) }
     return ShellCommand(["raft-trace", "formats", "--draft"], options: [], files: logs)
   }
 

@@ -80,7 +80,7 @@ extension ReportText {
     _ position: SourcePosition, _ body: [TextSpan], _ column: Int, to page: inout TextPage
   ) {
     page.entry(.location(sentences.location(position)), column: column, body)
-    if let text = context.symbols.quotation(ofLine: position) {
+    if let text = context.quotation(ofLine: position) {
       page.paragraph(text, .remark, indent: column, hanging: column + 1)
     }
   }

@@ -60,14 +60,14 @@ struct BeatCaptions {
   func harm(_ clash: Clash) -> String? {
     switch clash {
     case .twoLeaders(_, _, let term): "term \(term) has two leaders"
-    case .twoVotes(let voter, _, _, let term): "\(sentences.name(voter)) has voted twice in term \(term)"
+    case .step(.votesTwice, let voter, let term): "\(sentences.name(voter)) has voted twice in term \(term)"
     case .leaderLacksCommitted(_, let term, _, let index, _, _):
       "the leader of term \(term) lacks committed entry \(index)"
     case .committedEntryLost: "a committed entry is lost"
     case .differentEntriesCommitted(let index, _, _): "index \(index) has two committed entries"
     case .entriesDiffer(let index, _) where argument.comparesCommands:
       "two entries share index \(index) and a term"
-    case .leaderShortensLog: "a leader has removed its own entries"
+    case .step(.removesAsLeader, _, _): "a leader has removed its own entries"
     case .stateHashesDiffer: "the state machines differ"
     case .acknowledgedWriteLost: "an acknowledged write is lost"
     default: nil

@@ -39,7 +39,7 @@ struct BehaviorBeats {
 
     let ranked = rankedPlaces(of: account)
     beats.all = beats(at: ranked)
-    if let account, let wrong = account.wrongStep, let place = places[wrong.state] {
+    if let account, let wrong = account.wrongStep, let place = places[words.behavior.state(of: wrong)] {
       explain(wrong, at: place)
       if let damage = damage(in: account, after: place) { explain(damage) }
       if !behavior.isRaft { addVariables() }
@@ -106,10 +106,10 @@ struct BehaviorBeats {
 
   // MARK: - The argument
 
-  private mutating func explain(_ wrong: BehaviorStory.WrongStep, at place: Int) {
+  private mutating func explain(_ wrong: Finding, at place: Int) {
     beats.argument = StoryArgument(wrong, words, sentences)
     beats.argument.code = steps[place].code(words)
-    beats.argument.addRivalEntries(in: behavior.values(at: place), of: wrong.server)
+    beats.argument.addRivalEntries(in: behavior.values(at: place), of: wrong.lastLine.server)
     for i in beats.all.indices where beats.all[i].place == place {
       beats.all[i].part = .wrongStep
     }
@@ -127,7 +127,7 @@ struct BehaviorBeats {
 
   /// Nil unless a property fails later than the wrong step.
   private func damage(in account: BehaviorAccount, after wrongPlace: Int) -> Damage? {
-    guard let outcome = account.story.outcome, let place = places[outcome.state] else { return nil }
+    guard let outcome = account.outcome, let place = places[outcome.state] else { return nil }
     return place > wrongPlace ? Damage(place: place, violation: outcome.violation) : nil
   }
 

@@ -22,10 +22,12 @@ struct EventBeats {
   private var drafts: [Draft] = []
 
   /// Nil if the lines of the story are not among the events.
-  init?(_ finding: CitedFinding, in pool: [SelectedEvent], _ sentences: Sentences) {
+  init?(_ finding: CitedFinding, in pool: [SelectedEvent], recording: Recording, _ sentences: Sentences) {
     let argument = finding.argument
     self.init(
-      OrderedEvents(pool, appliedAt: argument.comparesCommands ? argument.indices : [], sentences), argument,
+      OrderedEvents(
+        pool, appliedAt: argument.comparesCommands ? argument.indices : [], recording: recording, sentences),
+      argument,
       sentences)
     addLines(of: finding)
     guard let last = drafts.indices.last else { return nil }
@@ -43,8 +45,11 @@ struct EventBeats {
   /// The beats of a cluster's incident, or of a test that makes no progress.
   ///
   /// - Parameter ordinals: the events that may be beats, the most important first.
-  init(of ordinals: [Int], in pool: [SelectedEvent], _ sentences: Sentences) {
-    self.init(OrderedEvents(pool, appliedAt: [], sentences), StoryArgument(subject: .terms), sentences)
+  init(of ordinals: [Int], in pool: [SelectedEvent], recording: Recording, _ sentences: Sentences) {
+    self.init(
+      OrderedEvents(pool, appliedAt: [], recording: recording, sentences), StoryArgument(subject: .terms),
+      sentences
+    )
     let places = Dictionary(zip(ordered.events.map(\.ordinal), 0...)) { first, _ in first }
     let labels = EventLabels(sentences)
     for place in ordinals.compactMap({ places[$0] }) where drafts.count < Beat.maximum {

@@ -18,8 +18,7 @@ struct LinkHistory {
   /// One for each event.
   private var states: [State]
 
-  init(of events: [SelectedEvent], servers: [ServerID], _ symbols: TraceSymbols) {
-    let notes = symbols.run.testNotes
+  init(of events: [SelectedEvent], servers: [ServerID], by notes: TestNotes, _ symbols: TraceSymbols) {
     var changes = notes.linkChanges[...]
     var state = State()
     var members: (id: ConfigurationID, term: Term)?

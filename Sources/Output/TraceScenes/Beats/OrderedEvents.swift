@@ -18,11 +18,16 @@ struct OrderedEvents {
   private let exchanges: [[Int]]
   let links: LinkHistory
   let symbols: TraceSymbols
+  /// Nil unless `--voters` has declared them.
+  let declaredVoters: DeclaredVoters?
   private let isOneFile: Bool
   private let areInterleaved: Bool
 
   /// - Parameter indices: if there are any, only the entries at these indices count as applied.
-  init(_ pool: [SelectedEvent], appliedAt indices: [LogIndex], _ sentences: Sentences) {
+  init(
+    _ pool: [SelectedEvent], appliedAt indices: [LogIndex], recording: Recording, _ sentences: Sentences
+  ) {
+    declaredVoters = recording.voters
     let events = pool.sorted { $0.displayKey < $1.displayKey }
     var applied: [ServerID: LogEntry] = [:]
     var stated: [ServerID: ServerValues.Standing] = [:]
@@ -55,7 +60,7 @@ struct OrderedEvents {
     let voters = changes.compactMap(\.after.members).uniqued.flatMap { sentences.symbols[$0].voters }
     let servers = (events.map(\.event.server) + peers + voters.map(sentences.symbols.canonical)).uniqued
       .filter { !sentences.symbols.areClients($0) }
-    links = LinkHistory(of: events, servers: servers, sentences.symbols)
+    links = LinkHistory(of: events, servers: servers, by: recording.test, sentences.symbols)
     self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }
     symbols = sentences.symbols
     areInterleaved = DisplayOrder.areInterleaved(pool)

@@ -43,15 +43,15 @@ extension StoryArgument {
     }
   }
 
-  init(_ step: BehaviorStory.WrongStep, _ words: BehaviorSentences, _ sentences: Sentences) {
-    switch step.ground {
-    case .contradicted where step.isGuess: self.init()
-    case .contradicted(let faulty):
+  init(_ step: Finding, _ words: BehaviorSentences, _ sentences: Sentences) {
+    if step.isInferred {
+      self.init()
+    } else if let faulty = step.recorded {
       self =
-        Comparisons(server: step.server, sentences: sentences).of(faulty)
+        Comparisons(server: step.server, sentences: sentences).of(faulty.fault, in: faulty.term)
         ?? StoryArgument(faulty.refutation, sentences)
-    case .refuted(let refutation): self.init(refutation, sentences)
-    case .violated(let violation): self.init(violation, sentences)
+    } else {
+      self.init(step, sentences)
     }
     if sides.isEmpty { conclusion = words.cause(step).firstSentence }
     rule = words.rule(step)
@@ -237,17 +237,11 @@ extension Comparisons {
       return first.compare(
         .votes, first.earlier("leader of term \(term)", first.n, .leads(term)),
         second.earlier("leader of term \(term)", second.n, .leads(term)), "A term must not have two leaders.")
-    case .twoVotes(let voter, let a, let b, let term): return by(voter).votes(a, then: b, in: term)
-    case .voteForgotten(let voter, let given, let now, let term):
+    case .step(.fewVotes, _, _), .step(.fewCopies, _, _): return nil
+    case .step(let fault, let server, let term): return by(server).of(fault, in: term)
+    case .voteChanged(let voter, let given, let now, let term):
       return by(voter).votes(given, then: now, in: term)
-    case .termFell(let server, let had, let term), .durableTermLost(let server, let had, let term):
-      return by(server).termFalls(from: had, to: term)
-    case .voteForStaleLog(let voter, let candidate, let theirs, let own):
-      guard let theirs = theirs.position, let own = own.position else { return nil }
-      return by(voter).staleVote(of: voter, own, for: candidate, theirs)
-    case .commitFell(let server, let had, let index): return by(server).commitFalls(from: had, to: index)
-    case .commitsOldTerm(let leader, let term, let index, let entryTerm):
-      return by(leader).commitOfOldTerm(index, entryTerm.value, in: term)
+    case .durableTermLost(let server, let had, let term): return by(server).termFalls(from: had, to: term)
     case .commitBeyondLog(let server, let index, let last):
       let own = by(server)
       let end = own.now("its log", last == .zero ? "is empty" : "ends at entry \(last)", .noEntry(last.next))
@@ -293,13 +287,6 @@ extension Comparisons {
       return by(b.server).ofAppliedEntries(lines) ?? by(b.server).entries(a, b, areApplied: false)
     default: return nil
     }
-  }
-}
-
-extension LogEnd {
-  fileprivate var position: LogPosition? {
-    index == .known(.zero)
-      ? .zero : index.value.flatMap { index in term.value.map { LogPosition(term: $0, index: index) } }
   }
 }
 

@@ -95,7 +95,8 @@ struct BehaviorSelector {
 
   private func placedBeats(_ sentences: Sentences) -> (Scene, OrderedEvents) {
     let rows = rows(of: Set(behavior.steps.indices), messages: messagesAtFirstEffect)
-    let ordered = OrderedEvents(rows.drawn + rows.background, appliedAt: [], sentences)
+    let ordered = OrderedEvents(
+      rows.drawn + rows.background, appliedAt: [], recording: Recording(), sentences)
     var beats = behavior.beats
     beats.all = beats.all.compactMap { beat in
       guard let place = ordered.events.firstIndex(where: { $0.step?.number == beat.number }) else {

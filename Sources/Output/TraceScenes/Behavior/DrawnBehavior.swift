@@ -12,7 +12,9 @@ package struct DrawnBehavior: Sendable {
   /// In natural order.
   package let servers: [ServerID]
   /// Nil if the report is about another behavior of the input.
-  @Indirect package private(set) var story: BehaviorStory?
+  @Indirect package private(set) var story: Story?
+  /// The violation that the wrong step leads to.
+  @Indirect private(set) var damage: Finding?
   package let source: CheckedBehavior
   /// The name that follows "Violates"; nil if Raft's rules hold.
   private(set) var violatedRule: String?
@@ -30,17 +32,16 @@ package struct DrawnBehavior: Sendable {
   ///
   /// - Parameter group: by default, that of the behavior that the report is about.
   package init?(_ result: CheckResult, group: GroupID? = nil) {
-    guard !result.symbols.run.behaviors.isEmpty,
+    guard !result.report.recording.behaviors.isEmpty,
       let account = BehaviorAccount(result.report, context: ReportContext(result))
     else { return nil }
     let isReported = group.mayEqual(account.group)
     self.init(
-      group ?? account.group, account: isReported ? account : nil,
-      result.symbols)
+      group ?? account.group, account: isReported ? account : nil, result)
     guard isReported else { return }
     violatedRule = result.verdict == .violates ? account.name : nil
     headline = account.title ?? account.headline
-    wrongState = account.wrongStep?.state
+    wrongState = account.wrongState
     isTitledByFailure = account.title != nil
     heading = PictureHeading(account, result.verdict)
     let opening = isTitledByFailure ? [account.assessment] + account.caveats : [account.opening]
@@ -49,11 +50,12 @@ package struct DrawnBehavior: Sendable {
   }
 
   /// A group's behavior without the report's words; fails if it has no states.
-  package init?(_ group: GroupID, _ symbols: TraceSymbols) { self.init(group, account: nil, symbols) }
+  package init?(_ group: GroupID, _ result: CheckResult) { self.init(group, account: nil, result) }
 
-  private init?(_ group: GroupID, account: BehaviorAccount?, _ symbols: TraceSymbols) {
-    let story = account?.story
-    guard let source = symbols.run.behaviors[group] else { return nil }
+  private init?(_ group: GroupID, account: BehaviorAccount?, _ result: CheckResult) {
+    let symbols = result.symbols
+    let wrong = account?.fault?.step
+    guard let source = result.report.recording.behaviors[group] else { return nil }
     let sentences = Sentences(forDiagrams: symbols)
     var words = BehaviorSentences(source, sentences: sentences)
     words.detail = account?.words.detail ?? .values
@@ -61,11 +63,12 @@ package struct DrawnBehavior: Sendable {
     let lane = source.states.lazy.compactMap(\.servers.first).first?.id ?? symbols.server("model")
     self.group = group
     self.source = source
-    self.story = story
+    story = account?.told
+    damage = account?.fault?.damage
     headline = "the states of \(sentences.name(group))"
     heading = PictureHeading(title: headline.asSentenceStart)
     steps = source.states.map { state in
-      let actor = story?.wrongStep.flatMap { $0.state == state.number ? $0.server : nil }
+      let actor = wrong.flatMap { $0.position == state.position ? $0.server : nil }
       return DrawnStep(state, actor: actor, otherwise: lane, group: group, words, symbols)
     }
     servers = (source.states.flatMap { $0.servers.map(\.id) } + [lane]).uniqued.sorted {
@@ -86,7 +89,7 @@ package struct DrawnBehavior: Sendable {
   /// What each step violates, by the number of its state.
   var violations: [Int: [String]] {
     var names: [Int: [String]] = [:]
-    if let outcome = story?.outcome { names[outcome.state] = [outcome.violation.name] }
+    if let damage { names[source.state(of: damage)] = [damage.name] }
     if let failedProperty { names[steps[steps.count - 1].state.number] = [failedProperty] }
     return names
   }

@@ -37,7 +37,7 @@ package struct ConditionPlacement: Sendable {
     for cluster in result.diagnosedClusters where cluster.group == group {
       guard case let clock = TimelineClock(cluster, marked: []), clock.scale == .time else { continue }
       for server in ServerPeriods.all(
-        in: cluster, clock, words: StatisticsSentences(forDiagrams: result.symbols))
+        in: cluster, clock, words: StatisticsSentences(forDiagrams: result))
       {
         let id = result.symbols.canonical(server.id)
         periods[id] = server.all

@@ -42,7 +42,9 @@ package struct LoopRecorder {
   package let story: RunStory
   package let group: GroupID
   /// Nil if the test failed without a step that is known to be missing.
-  package let failure: ProgressFailure?
+  package let failure: Stall?
+  /// The line from which that step was due, and the last one that shows it missing.
+  package let lines: [SourcePosition]
   /// The lines of all facts of the warning.
   package let cited: [SourcePosition]
   /// The message on the first cited line, from which the step was due.
@@ -70,10 +72,10 @@ package struct LoopRecorder {
     group = (known ?? first).group
     symbols = result.symbols
     failure = story.warning?.missingStep
-    cited =
-      story.warning?.facts.compactMap { $0 as? ProgressFailure }.filter {
-        $0.kind == story.warning?.missingStep?.kind
-      }.flatMap(\.lines) ?? []
+    lines = story.warning?.stallFinding?.lines ?? []
+    let kind = story.warning?.missingStep?.kind.name
+    let findings = story.warning?.facts.all(Finding.self) ?? []
+    cited = findings.filter { !$0.stall.isStandstill && $0.stall.kind.name == kind }.flatMap(\.lines)
   }
 
   package var pattern: Pattern {
@@ -102,7 +104,7 @@ package struct LoopRecorder {
     if story.steps.contains(where: { $0.line == event.position }) {
       writers[event.position] = symbols.canonical(event.server)
     }
-    guard let failure, event.group == group, !isOver, let first = failure.lines.min(), let last = cited.max()
+    guard let failure, event.group == group, !isOver, let first = lines.min(), let last = cited.max()
     else { return }
     let event = event.withCanonicalServers(symbols)
     guard let message = event.arrivingMessage ?? event.departingMessage, event.kind.name != .messageDropped
@@ -114,7 +116,7 @@ package struct LoopRecorder {
       received[event.server, default: PendingRequests()].add(message, rpc: line.rpc, line)
     }
     let request = isSent ? latestRequest(answeredBy: line, at: event.server) : nil
-    let isWithin = event.position >= first && event.position <= failure.lines.max() ?? last
+    let isWithin = event.position >= first && event.position <= lines.max() ?? last
     let isOwn = event.server == failure.server
     switch pattern {
     case .refusedVotes:

@@ -39,7 +39,7 @@ struct SelectionBuilder {
   /// Nil unless the drawn group has a finding.
   private var beatsOfFinding: EventBeats? {
     guard let finding = marks.finding, finding.group == pass.group else { return nil }
-    return EventBeats(finding, in: pooled.markedPool, sentences)
+    return EventBeats(finding, in: pooled.markedPool, recording: pass.recording, sentences)
   }
 
   /// The time from which an incident of the drawn group is shown; nil if the logs are drawn whole.
@@ -48,7 +48,7 @@ struct SelectionBuilder {
   // MARK: - A correct run
 
   private func selection(of chapters: Chapters, _ outline: Outline) -> EventSelection {
-    let ordered = OrderedEvents(pooled.markedPool, appliedAt: [], sentences)
+    let ordered = OrderedEvents(pooled.markedPool, appliedAt: [], recording: pass.recording, sentences)
     let script = SequenceScript(Scene(servers: ordered.servers), in: ordered, sentences)
     let hasWholeMessages = pass.hasMessages && !pass.hasPrintedMessages
     let isPlainRun = outline.isUneventful && !chapters.recording.endsWithCleanUp
@@ -75,7 +75,7 @@ struct SelectionBuilder {
 
   private var beatsOfLandmarks: EventBeats {
     let ordinals = pooled.landmarks(since: incidentBegin ?? .min).map { pooled.events[$0].ordinal }
-    return EventBeats(of: ordinals, in: pooled.markedPool, sentences)
+    return EventBeats(of: ordinals, in: pooled.markedPool, recording: pass.recording, sentences)
   }
 
   /// A cluster's faults are rows too, so they leave less room for messages.
@@ -172,7 +172,8 @@ struct SelectionBuilder {
   }
 
   private func script(showing events: [SelectedEvent], _ argued: EventBeats?) -> SequenceScript {
-    let ordered = argued?.ordered ?? OrderedEvents(pooled.markedPool, appliedAt: [], sentences)
+    let ordered =
+      argued?.ordered ?? OrderedEvents(pooled.markedPool, appliedAt: [], recording: pass.recording, sentences)
     let ordinals = Set(events.map(\.ordinal))
     let shown = Set(ordered.events.indices.filter { ordinals.contains(ordered.events[$0].ordinal) })
     return SequenceScript(

@@ -62,7 +62,7 @@ package struct StoryMarks: Sendable {
     isSuspected = result.report.suspectsViolation
     let isTrusted = result.report.guess == .trusted
     guessRemark = isSuspected || isTrusted ? GuessWords.remark : nil
-    let words = StatisticsSentences(forDiagrams: result.symbols)
+    let words = StatisticsSentences(forDiagrams: result)
     let lines = LinePlaces(result.symbols)
     let report = Headline(result)
     inconclusiveReason = result.verdict == .inconclusive ? report.clause : nil
@@ -200,7 +200,7 @@ package struct StoryMarks: Sendable {
     } else if inconclusiveReason == nil {
       headline = isViolation ? behavior.headline : String(behavior.headline.asSentence.dropLast())
     }
-    violatedIndices = (behavior.story?.outcome?.violation.clash.index).asList.filter { $0 > .zero }
+    violatedIndices = (behavior.damage?.clash.index).asList.filter { $0 > .zero }
   }
 
   private mutating func markSteps(of story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces)
@@ -247,7 +247,7 @@ package struct StoryMarks: Sendable {
     self.chapters = chapters
     focus = nil
     heading = PictureHeading(
-      chapters, report, result.report, result.verdict, StatisticsSentences(forDiagrams: result.symbols))
+      chapters, report, result.report, result.verdict, StatisticsSentences(forDiagrams: result))
     heading.remarks += guessRemark.asList
     heading = heading.titled(userTitle)
     all = []

@@ -32,6 +32,7 @@ package struct StorySelector {
   /// Whether the trace is known to lack no event.
   let isComplete: Bool
   let isFromLogs: Bool
+  @Indirect private(set) var recording: Recording
   let conditions: ConditionPlacement
   /// If the input has whole states, they are drawn, and the pass ignores the events.
   @Indirect private(set) var behavior: DrawnBehavior?
@@ -70,12 +71,13 @@ package struct StorySelector {
     isComplete = result.report.conformance?.completeEvents == result.report.events
     // The states that were exported from a cluster or a test also keep their numbers and values.
     let mayHaveExportedStates = reported == nil && picture == .stateGraph && result.files.count == 1
-    behavior = mayHaveExportedStates ? DrawnBehavior(group ?? TraceSymbols.defaultGroup, symbols) : reported
+    behavior = mayHaveExportedStates ? DrawnBehavior(group ?? TraceSymbols.defaultGroup, result) : reported
     isFromLogs = result.hasServerLogs
+    recording = result.report.recording
     // A guess misses too many lines to call a server silent.
-    let isGuessedTest = result.report.guess != nil && symbols.run.kind == .test
+    let isGuessedTest = result.report.guess != nil && result.report.recording.kind == .test
     conditions = isGuessedTest ? ConditionPlacement() : ConditionPlacement(result, group: group)
-    let outline = marks.chapters.map { Outline($0, result.symbols.run.testNotes) }
+    let outline = marks.chapters.map { Outline($0, result.report.recording.test) }
     self.outline = outline
     let mayInfer = picture == .sequenceDiagram && marks.finding != nil && !result.symbols.hasServerLogs
     supports = mayInfer ? group.flatMap { StepSupports(of: $0, in: result.report, result.symbols) } : nil
@@ -112,7 +114,7 @@ package struct StorySelector {
     }
     if event.kind.message != nil {
       hasMessages = true
-      if picture == .sequenceDiagram, symbols.run.printsSomeMessages(dialect) { hasPrintedMessages = true }
+      if picture == .sequenceDiagram, dialect.printsSomeMessages { hasPrintedMessages = true }
     }
     var selected = pool.advance(event.withCanonicalServers(symbols), ordinal: ordinal, dialect: dialect)
     selected.isAdmitted = filter.admits(selected, symbols)

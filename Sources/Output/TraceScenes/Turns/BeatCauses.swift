@@ -18,7 +18,7 @@ struct BeatCauses {
 
   private var ordered: OrderedEvents { script.ordered }
   private var voters: Electorate {
-    Electorate(of: beat.server, in: beat.values, servers: ordered.servers, script.sentences.symbols)
+    Electorate(of: beat.server, in: beat.values, servers: ordered.servers, ordered)
   }
   /// The supporters that the check has counted; nil unless the beat is the wrong step.
   private var counted: [ServerID]? { beat.part == .wrongStep ? script.beats.argument.supporters : nil }

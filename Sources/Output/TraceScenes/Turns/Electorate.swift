@@ -13,14 +13,15 @@ struct Electorate {
   private let symbols: TraceSymbols
 
   /// - Parameter servers: the voters and learners, if no line shows a configuration.
-  init(of server: ServerID, in values: [ServerID: ServerValues], servers: [ServerID], _ symbols: TraceSymbols)
+  init(of server: ServerID, in values: [ServerID: ServerValues], servers: [ServerID], _ events: OrderedEvents)
   {
+    let symbols = events.symbols
     let shown = values[server]?.members.map { symbols[$0] }.flatMap { $0.voters.isEmpty ? nil : $0 }
     self.server = server
     self.symbols = symbols
     var voters = servers.filter { values[$0]?.role != .role(.learner) }
     var count = voters.count
-    switch symbols.run.voters {
+    switch events.declaredVoters {
     case .count(let declared): count = declared
     case .names(let names):
       voters = names.compactMap(symbols.knownServer)

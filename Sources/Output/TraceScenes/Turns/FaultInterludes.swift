@@ -68,7 +68,7 @@ struct FaultInterludes {
   /// An interlude that announces a partition already has the links of the next point.
   private func showPartition(of next: Beat, in beat: inout Beat) {
     beat.network = ordered.links[next.place].network
-    let voters = Electorate(of: next.server, in: next.values, servers: ordered.servers, sentences.symbols).all
+    let voters = Electorate(of: next.server, in: next.values, servers: ordered.servers, ordered).all
     let cutOff = beat.network.cutOff(of: beats.servers, voters: voters, down: ordered.links[beat.place].down)
     for server in beat.values.keys { beat.values[server]?.isCutOff = cutOff.contains(server) }
   }

@@ -29,9 +29,9 @@ extension OrderedEvents {
       isInferred: requests.isEmpty)
   }
 
-  /// The servers to which a leader has sent some of these entries in vain.
-  func receivers(missing indices: ClosedRange<LogIndex>, from leader: ServerTerm, until line: SourcePosition)
-    -> Set<ServerID>
+  /// Those of these entries that a leader has sent and that did not arrive, by their receivers.
+  func lostEntries(among indices: ClosedRange<LogIndex>, from leader: ServerTerm, until line: SourcePosition)
+    -> [ServerID: ClosedRange<LogIndex>]
   {
     let requests = events.indices.filter { place in
       guard let request = message(at: place), request.source == leader.server,
@@ -40,7 +40,15 @@ extension OrderedEvents {
       else { return false }
       return body.entries.entries.contains { indices.contains($0.index) }
     }
-    return receivers(missing: requests)
+    var lost: [ServerID: ClosedRange<LogIndex>] = [:]
+    for receiver in receivers(missing: requests) {
+      let own = requests.compactMap(message(at:)).filter { $0.destination == .known(receiver) }
+      let sent = Set(own.flatMap(\.body.sentIndices).filter(indices.contains))
+      guard let first = sent.min() else { continue }
+      let last = sequence(first: first, next: \.next).first { !sent.contains($0.next) }
+      lost[receiver] = first...(last ?? first)
+    }
+    return lost
   }
 
   /// The servers for which a recorded cut, crash or drop has stopped one of these messages, and which receive none.
@@ -70,5 +78,12 @@ extension OrderedEvents {
     else { return nil }
     let arrivals = own[max(last - 1, 0)...last].filter { $0.event.kind.name == .messageReceived }
     return arrivals.compactMap(\.event.arrivingMessage).last { $0.term.value ?? .zero > led }
+  }
+}
+
+extension MessageBody {
+  fileprivate var sentIndices: [LogIndex] {
+    guard case .appendEntriesRequest(let request) = self else { return [] }
+    return request.entries.entries.map(\.index)
   }
 }

@@ -19,7 +19,7 @@ extension RunScene {
   }
 
   private func voters(of server: ServerID, at beat: Beat) -> Electorate {
-    Electorate(of: server, in: beat.values, servers: words.chapters.finalState.map(\.server), ordered.symbols)
+    Electorate(of: server, in: beat.values, servers: words.chapters.finalState.map(\.server), ordered)
   }
 
   private func addDirection(ofCutAround servers: [ServerID], to beat: inout Beat) {
@@ -125,18 +125,18 @@ extension RunScene {
   ) {
     beat.fans = fans(of: deliveries)
     let leader = ServerTerm(server: beat.server, term: term)
-    let stopped = ordered.receivers(missing: indices, from: leader, until: endOfSending(after: beat))
-    let lost = scene.servers.filter { server in
-      stopped.contains(server)
-        && beat.values[server]?.holds(LogPosition(term: term, index: indices.upperBound)) != true
-    }
-    guard !lost.isEmpty else { return }
-    let label = ChapterWords.entries(indices)
-    if !beat.fans.contains(where: { $0.label == label }) {
-      beat.fans.append(Fan(sender: beat.server, label: label, ends: []))
-    }
-    for place in beat.fans.indices where beat.fans[place].label == label {
-      beat.fans[place].ends += lost.map { Fan.End(receiver: $0, fate: .lost) }
+    let lost = ordered.lostEntries(among: indices, from: leader, until: endOfSending(after: beat))
+    for server in scene.servers {
+      guard let entries = lost[server] else { continue }
+      let last = LogPosition(term: term, index: indices.upperBound)
+      guard beat.values[server]?.holds(last) != true else { continue }
+      let label = ChapterWords.entries(entries)
+      if !beat.fans.contains(where: { $0.label == label }) {
+        beat.fans.append(Fan(sender: beat.server, label: label, ends: []))
+      }
+      for place in beat.fans.indices where beat.fans[place].label == label {
+        beat.fans[place].ends.append(Fan.End(receiver: server, fate: .lost))
+      }
     }
   }
 

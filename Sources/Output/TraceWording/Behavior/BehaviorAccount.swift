@@ -3,13 +3,14 @@ import TraceFormat
 
 /// What every form of the report says about a model checker's behavior.
 ///
-/// It takes the `CheckReport` and the `BehaviorStory`, which has already chosen the wrong step, and chooses the sentences of each part of a
+/// It takes the `CheckReport`, whose ruling has already chosen the wrong step, and chooses the sentences of each part of a
 /// report; `BehaviorSentences` words a single step. The *failure* is always the model checker's own result, and the *violation* is ours.
 /// The text, JSON, Markdown, the diagrams and the viewer read it. `BehaviorReportTests` and `BehaviorCauseTests` test it.
 package struct BehaviorAccount {
   package let group: GroupID
   package let words: BehaviorSentences
-  @Indirect package private(set) var story: BehaviorStory
+  /// Nil if Raft's rules hold.
+  @Indirect package private(set) var fault: Fault?
   @Indirect private var report: CheckReport
   @Indirect private var context: ReportContext
   /// The finding whose name follows VIOLATES.
@@ -20,7 +21,7 @@ package struct BehaviorAccount {
   /// Nil unless the input is the states of a model.
   package init?(_ report: CheckReport, context: ReportContext) {
     let behaviors = context.behaviors
-    guard !behaviors.isEmpty, let group = BehaviorStory.chosenGroup(of: report, context.symbols) else {
+    guard !behaviors.isEmpty, let group = report.chosenBehavior else {
       return nil
     }
     let diagnosis = context.diagnosis(of: report)
@@ -30,27 +31,38 @@ package struct BehaviorAccount {
     } else {
       violation = report.distinctFindings.first { $0.group == group }
     }
-    guard let behavior = context.symbols.run.behaviors[group] else { return nil }
+    guard let behavior = context.recording.behaviors[group] else { return nil }
     self.group = group
     self.report = report
     self.context = context
-    let diagnosedStory = behaviors.count == 1 ? diagnosis.behaviorStory : nil
-    let story = diagnosedStory ?? BehaviorStory(behavior, report: report)
+    let fault = report.fault(ofBehavior: group)
     var words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
     // Without a cause, the reader must find it in the values.
-    let namesCause = report.verdict == .violates && story.namesCause
-    if !namesCause { words.detail = .values }
-    self.story = story
+    if fault?.namesCause != true { words.detail = .values }
+    self.fault = fault
     self.words = words
-    told = Story(of: behavior, story, report)
+    told = Story(of: behavior, in: group, report)
   }
 
   package var behavior: CheckedBehavior { words.behavior }
 
-  package var wrongStep: BehaviorStory.WrongStep? { report.verdict == .violates ? story.wrongStep : nil }
+  /// A step that Raft does not allow, or else the violation that shows.
+  package var wrongStep: Finding? { fault?.finding }
+
+  /// The number of the state to which that step leads.
+  package var wrongState: Int? { wrongStep.map(behavior.state(of:)) }
 
   /// The state whose step breaks a rule; a step that only shows damage may be legal, and gets no mark.
-  package var markedState: Int? { wrongStep.flatMap { $0.isSymptom ? nil : $0.state } }
+  package var markedState: Int? { wrongStep?.mayFollowFault == true ? nil : wrongState }
+
+  /// The violation of Raft's safety that the wrong step leads to, and the state that completes it.
+  package var outcome: (state: Int, violation: Finding)? {
+    guard let damage = fault?.damage else { return nil }
+    return (behavior.state(of: damage), damage)
+  }
+
+  /// The first wrong step of each kind on which the failure does not depend; without `fault`, they do no harm.
+  package var otherSteps: [Finding] { fault?.others ?? report.oddSteps[group] ?? [] }
 
   // MARK: - The headline
 
@@ -77,15 +89,13 @@ package struct BehaviorAccount {
     // All of it was checked.
     guard !report.isRestricted, behavior.unreadMembership == nil else { return false }
     guard report.conformance?.isPartial != true else { return false }
-    return story.followsRules && asides.isEmpty
+    return !report.departingGroups.contains(group) && asides.isEmpty
   }
 
   /// Whether the step's sentence would describe another property of Figure 3 than the one that follows VIOLATES.
-  private func namesOtherGuarantee(_ step: BehaviorStory.WrongStep) -> Bool {
-    guard let own = step.ground.violation, let leading = violation, !leading.isRefutation else {
-      return false
-    }
-    return own.property != leading.property && own.violatesGuarantee
+  private func namesOtherGuarantee(_ step: Finding) -> Bool {
+    guard let leading = violation, !leading.isRefutation else { return false }
+    return step.property != leading.property && step.violatesGuarantee
   }
 
   /// The title of a picture, which begins with the model checker's result unless Raft is violated.
@@ -108,7 +118,7 @@ package struct BehaviorAccount {
 
   /// Nil unless the violation is a missing quorum of members that the states do not show, and no damage follows.
   private var assumedMembers: String? {
-    let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(wrongStep?.rule)
+    let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(fault?.rule)
     let showsMembers =
       behavior.usedVariables["configuration"] != nil || !behavior.configurationEntries.isEmpty
     let hasDamage = report.violations.contains { $0.group == group && Damage($0.property) != nil }
@@ -124,14 +134,15 @@ package struct BehaviorAccount {
   /// The model checker's verdict, and how the check relates to it.
   package var opening: String {
     Self.paragraph([
-      Self.choice(of: group, context.symbols), words.origin, statedFailure, words.cut, wrongPlace, doubt,
+      Self.choice(of: group, among: context.recording.behaviors), words.origin, statedFailure, words.cut,
+      wrongPlace, doubt,
       words.gaps,
     ])
   }
 
   /// Which of several behaviors a report is about; nil if there is one.
-  package static func choice(of group: GroupID, _ symbols: TraceSymbols) -> String? {
-    let groups = symbols.run.behaviors.keys.sorted()
+  package static func choice(of group: GroupID, among behaviors: [GroupID: CheckedBehavior]) -> String? {
+    let groups = behaviors.keys.sorted()
     guard groups.count > 1, let place = groups.firstIndex(of: group) else { return nil }
     return "Of \(groups.count) behaviors, this is behavior \(place + 1)."
   }
@@ -143,19 +154,21 @@ package struct BehaviorAccount {
   }
 
   private var wrongPlace: String? {
-    guard let wrongStep else { return violation.map { "The violation is in \(place(of: $0.position))." } }
-    if wrongStep.onlyShowsFault { return "The violation of Raft shows in state \(wrongStep.state)." }
-    if words[wrongStep.state]?.followsGap == true {
-      return "The wrong step shows in state \(wrongStep.state), after a gap."
+    guard let wrongStep, let wrongState else {
+      return violation.map { "The violation is in \(place(of: $0.position))." }
     }
-    let isLastStep = wrongStep.state == words.finalState?.number
+    if wrongStep.onlyShowsFault { return "The violation of Raft shows in state \(wrongState)." }
+    if words[wrongState]?.followsGap == true {
+      return "The wrong step shows in state \(wrongState), after a gap."
+    }
+    let isLastStep = wrongState == words.finalState?.number
     if behavior.failure != nil, isLastStep { return "The wrong step is the last one." }
-    return "The wrong step leads to state \(wrongStep.state)."
+    return "The wrong step leads to state \(wrongState)."
   }
 
   /// Nil unless the failure is not known to depend on the wrong step.
   package var hedge: String? {
-    guard wrongStep != nil, behavior.failure != nil, !story.explainsFailure else { return nil }
+    guard fault?.explainsFailure == false, behavior.failure != nil else { return nil }
     return "The failure may have another cause."
   }
 
@@ -205,10 +218,11 @@ package struct BehaviorAccount {
       let clash = isBrief ? "" : ": " + words.sentences.explanation(of: result.violation).headline
       findings.append(("Result:", "State \(result.state) violates \(result.violation.name)\(clash)."))
     }
-    let named = [name, wrongStep.kind, result?.violation.name]
+    let named = [name, wrongStep.name, result?.violation.name]
     let violated = report.violations.filter { $0.group == group }
     // The line with the rule already states the property that repeats it.
-    let worthNaming = violated.filter { !isBrief || $0.rule == nil || $0.rule != wrongStep.rule }
+    let rule = fault?.rule
+    let worthNaming = violated.filter { !isBrief || $0.rule == nil || $0.rule != rule }
     let others = worthNaming.map(\.name).uniqued.filter { !named.contains($0) }
     if !others.isEmpty {
       findings.append(("Also violated:", others.joined(separator: ", ")))
@@ -217,18 +231,21 @@ package struct BehaviorAccount {
   }
 
   /// The name after VIOLATES; nil if nothing is violated.
-  package var name: String? { violation.map { report.name(of: $0, damage: story.outcome?.violation) } }
+  package var name: String? {
+    let damage = fault?.damage
+    return violation.map { report.name(of: $0, damage: damage) }
+  }
 
   /// The damage, unless the sentence about the wrong step already states it.
-  private func result(of step: BehaviorStory.WrongStep) -> (state: Int, violation: Finding)? {
-    guard let outcome = story.outcome else { return nil }
-    if outcome.state > step.state { return outcome }
+  private func result(of step: Finding) -> (state: Int, violation: Finding)? {
+    guard let outcome else { return nil }
+    if outcome.state > behavior.state(of: step) { return outcome }
     // One step may both break a rule and violate a property of Figure 3.
-    guard step.rule != nil, outcome.violation.violatesGuarantee else { return nil }
+    guard step.isRefutation, outcome.violation.violatesGuarantee else { return nil }
     return outcome
   }
 
-  private func label(ofCause step: BehaviorStory.WrongStep) -> String {
+  private func label(ofCause step: Finding) -> String {
     if step.onlyShowsFault { return "Cause unknown:" }
     if hedge != nil { return "Wrong step:" }
     return "Cause:"
@@ -243,8 +260,8 @@ package struct BehaviorAccount {
   /// The other wrong steps, and the deviations from the paper.
   package var asides: [(label: String, text: String)] {
     let label = report.verdict == .violates ? "Also wrong:" : "Odd step:"
-    let wrong = story.unrelated.map { (label, "In \(place(ofState: $0.state)), \(words.headline($0)).") }
-    let told = story.unrelated.map(\.kind)
+    let wrong = otherSteps.map { (label, "In \(place(of: $0.lastLine.position)), \(words.headline($0)).") }
+    let told = otherSteps.map(\.name)
     let untold = report.deviations.filter { !told.contains($0.rule.name) }
     let deviations = untold.compactMap(\.lines.first).map { line in
       let isSafe = !line.nearMisses.contains(where: \.mayBeHarmful)
@@ -308,7 +325,7 @@ package struct BehaviorAccount {
 
   /// The result on one line, for a table of many runs.
   package var summary: String {
-    if let wrongStep { return "\(place(ofState: wrongStep.state)): \(headline)" }
+    if let wrongState { return "\(place(ofState: wrongState)): \(headline)" }
     guard report.verdict == .conforms, let stated = words.statedFailure else { return headline }
     return String(stated.dropLast())
   }
@@ -347,8 +364,8 @@ package struct BehaviorAccount {
 extension ReportContext {
   /// The behaviors in the order of their groups; none if the input is to be reported as a test or a cluster.
   var behaviors: [(key: GroupID, value: CheckedBehavior)] {
-    guard symbols.run.kind.mayEqual(.model) else { return [] }
-    return symbols.run.behaviors.filter { !$0.value.states.isEmpty || !$0.value.missingParts.isEmpty }
+    guard recording.kind.mayEqual(.model) else { return [] }
+    return recording.behaviors.filter { !$0.value.states.isEmpty || !$0.value.missingParts.isEmpty }
       .sorted { $0.key < $1.key }
   }
 }

@@ -4,23 +4,28 @@ import TraceFormat
 /// The sentences about a step that Raft does not allow.
 extension BehaviorSentences {
   /// What the server did wrong, or else the damage that shows, without a full stop.
-  package func headline(_ step: BehaviorStory.WrongStep) -> String { words(for: step).headline }
+  package func headline(_ step: Finding) -> String { words(for: step).headline }
 
   /// The sentence that blames the action, with the place of its definition.
-  package func cause(_ step: BehaviorStory.WrongStep) -> String {
+  package func cause(_ step: Finding) -> String {
     guard step.onlyShowsFault else { return words(for: step).cause }
-    guard !step.unreadTallies.isEmpty else {
-      return "The fault is in the step to state \(step.state), or in an earlier one."
+    let unread = step.unreadVariables.prefix(3).map { VisibleText.escaped($0) }
+    guard !unread.isEmpty else {
+      return "The fault is in the step to state \(behavior.state(of: step)), or in an earlier one."
     }
-    let variables = Numerals.list(step.unreadTallies.prefix(3).map { VisibleText.escaped($0) }, "or")
+    if step.mayFollowFault {
+      let variables = Numerals.list(unread, "and")
+      return "Finding the wrong step needs the values of \(variables), which were not understood."
+    }
+    let variables = Numerals.list(unread, "or")
     return words(for: step).cause
       + " An earlier step may have written a wrong value to \(variables), which was not understood."
   }
 
   /// The rule that the step breaks, as a sentence with its reference.
-  package func rule(_ step: BehaviorStory.WrongStep) -> String {
-    if let violation = step.ground.violation { return sentences.explanation(of: violation).rule }
-    switch (step.ground.faulty?.fault, step.rule) {
+  package func rule(_ step: Finding) -> String {
+    guard step.isRefutation else { return sentences.explanation(of: step).rule }
+    switch (step.recorded?.fault, step.rule) {
     case (_, .restartKeepsLog?):
       return "A server keeps its stored entries across restarts (Raft Figure 2, persistent state)."
     case (_, .truncateOnlyOnConflict?):
@@ -49,28 +54,27 @@ extension BehaviorSentences {
     }
   }
 
-  private func words(for step: BehaviorStory.WrongStep) -> (headline: String, cause: String) {
-    switch step.ground {
-    case .contradicted(let faulty):
+  private func words(for step: Finding) -> (headline: String, cause: String) {
+    if let faulty = step.recorded {
       let words = sentences.words(for: faulty)
-      let fault = step.isGuess ? words.probableFault : words.fault
+      let fault = step.isInferred ? words.probableFault : words.fault
       let explanation = isVoteUnread(in: step) ? Self.unreadVote : words.explanation
-      let deed = (step.isGuess ? "probably " : "") + (shortDeed(of: faulty) ?? words.deed)
+      let deed = (step.isInferred ? "probably " : "") + (shortDeed(of: faulty) ?? words.deed)
       let headline = "\(words.server) \(deed)"
       return (headline, "In \(place(of: step)), \(fault)." + (explanation.isEmpty ? "" : " \(explanation)"))
-    case .refuted(let refutation):
-      let own = words(for: refutation, in: step.state)
+    }
+    if step.isRefutation {
+      let own = words(for: step, in: behavior.state(of: step))
       let isLoss = step.rule == .committedNotTruncated
       return (
         isLoss ? "a committed entry is lost from the log of \(sentences.name(step.server))" : own.headline,
         own.cause
       )
-    case .violated(let violation):
-      return (
-        (step.isSymptom ? damage(violation) : nil) ?? sentences.title(of: violation),
-        "In \(place(of: step)), \(violation.name) is violated. The fault is in this step, or in one that enabled it."
-      )
     }
+    return (
+      (step.mayFollowFault ? damage(step) : nil) ?? sentences.title(of: step),
+      "In \(place(of: step)), \(step.name) is violated. The fault is in this step, or in one that enabled it."
+    )
   }
 
   /// The headline that the fault has in a trace; nil if only a model shows it, so that its own words are short.
@@ -84,14 +88,15 @@ extension BehaviorSentences {
 
   private static let unreadVote = "Its vote was not read, but its response is not marked as a refusal."
 
-  private func isVoteUnread(in step: BehaviorStory.WrongStep) -> Bool {
-    guard step.isGuess, case .votesTwice? = step.ground.faulty?.fault else { return false }
-    return self[step.state]?[step.server]?.observation.votedFor.isKnown == false
+  private func isVoteUnread(in step: Finding) -> Bool {
+    guard step.isInferred, case .votesTwice? = step.recorded?.fault else { return false }
+    return self[behavior.state(of: step)]?[step.server]?.observation.votedFor.isKnown == false
   }
 
-  private func place(of step: BehaviorStory.WrongStep) -> String {
-    if self[step.state]?.followsGap == true { return "a step in the gap up to state \(step.state)" }
-    return (step.onlyShowsFault ? nil : definedAction(of: step.state)) ?? "the step to state \(step.state)"
+  private func place(of step: Finding) -> String {
+    let state = behavior.state(of: step)
+    if self[state]?.followsGap == true { return "a step in the gap up to state \(state)" }
+    return (step.onlyShowsFault ? nil : definedAction(of: state)) ?? "the step to state \(state)"
   }
 
   /// Damage whose cause is unknown; no server is the subject, because those that show it may have broken no rule.

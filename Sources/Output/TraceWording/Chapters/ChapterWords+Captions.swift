@@ -7,7 +7,11 @@ extension ChapterWords {
   package func captions(of facts: [ChapterFact]) -> [String] {
     var joined: [ChapterFact] = []
     for fact in facts.map(Self.abridged) {
-      if let place = joined.lastIndex(where: { $0.kind == fact.kind && $0.isUndone == fact.isUndone }) {
+      // A fact may not move ahead of an earlier one about its servers.
+      let earliest = joined.lastIndex { $0.servers.contains(where: fact.servers.contains) } ?? 0
+      if let place = joined[earliest...].lastIndex(where: {
+        $0.kind == fact.kind && $0.isUndone == fact.isUndone
+      }) {
         joined[place].servers = (joined[place].servers + fact.servers).uniqued
       } else if let terms = fact.failedTerms, let earlier = joined.last?.failedTerms {
         let last = joined.count - 1

@@ -21,10 +21,10 @@ extension CheckReport {
   /// The chapters of a simulator's or a test's run; nil for a cluster and a model.
   ///
   /// A trace that does not declare its kind is a test's if it has all servers in one order, or records a crash.
-  package func chaptersOfTest(in group: GroupID, _ symbols: TraceSymbols) -> Chapters? {
-    guard let chapters = chapters[group], symbols.run.kind != .model else { return nil }
+  package func chaptersOfTest(in group: GroupID) -> Chapters? {
+    guard let chapters = chapters[group], recording.kind != .model else { return nil }
     let seesAllServers = chapters.recording.showsOrder && chapters.finalState.count > 1
     let seemsTest = chapters.recording.isOwnRun && (seesAllServers || chapters.total.crashes > 0)
-    return symbols.run.kind == .test || seemsTest && !symbols.run.declaresKind ? chapters : nil
+    return recording.kind == .test || seemsTest && !recording.declaresKind ? chapters : nil
   }
 }

@@ -103,7 +103,7 @@ extension Claim {
         "\(subject) \(verb("keeps", "keep", "kept")) \(fault) (\(words.times(says.count ?? 0)) in \(DurationWords.about(during.length)))"
     case .refusesWrites: return "the cluster \(probably)\(isCurrent ? "refuses" : "refused") writes"
     case .acceptsWrites: return "writes are \(probably)possible"
-    case .noProgress: return (fact as? ProgressFailure)?.headline(words) ?? ""
+    case .noProgress: return (fact as? Finding)?.stall.headline(words) ?? ""
     case .suffers:
       return says.cause.map {
         CauseSentence(cause: $0, subjects: subjects, reporters: says.others, isGuess: isGuess, words: words)

@@ -14,7 +14,7 @@ package struct SafetyNote {
       replacesState = false
       return
     }
-    replacesState = !report.hasOneHistory && context.symbols.run.kind != .test
+    replacesState = !report.hasOneHistory && context.recording.kind != .test
     guard report.isSafetyInDoubt || replacesState else { return nil }
     let headline = Headline(report, context: context)
     guard report.verdict == .violates else {

@@ -27,7 +27,7 @@ extension InputFlaw: WordedFact {
 
 extension MissingLog: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    if words.sentences.symbols.run.lifetimes.strays[server] != nil {
+    if words.sentences.symbols.lifetimeNames.strays[server] != nil {
       return "The log of \(words.name(server)) shows it only outside this cluster."
     }
     guard !candidates.isEmpty else { return "There is no log of \(words.name(server))." }

@@ -1,7 +1,13 @@
 package import RaftTraceChecker
 import TraceFormat
 
-extension ProgressFailure: WordedFact {
+extension Finding: WordedFact {
+  func worded(_ words: StatisticsSentences) -> String {
+    stall.isStandstill ? stall.measurement(words) : stall.sentence(caller: lines[0].caller, words)
+  }
+}
+
+extension Stall {
   /// A clause that names the server and what it did not do.
   package func headline(_ words: StatisticsSentences) -> String {
     let who = words.name(server)
@@ -27,7 +33,7 @@ extension ProgressFailure: WordedFact {
     case .timerNotReset: "\(who) started an election although it heard from its leader"
     case .leaderSilent: "leader \(who) stopped sending heartbeats"
     // The requests may have been queued before it stepped down.
-    case .staleLeader where request == nil:
+    case .staleLeader(request: nil):
       "leader \(who) kept sending in its old term after a reply with a later one"
     case .staleLeader: "leader \(who) did not step down after a request with a later term"
     case .nextIndexStuck: "leader \(who) did not lower nextIndex for \(other)"
@@ -44,7 +50,8 @@ extension ProgressFailure: WordedFact {
     }
   }
 
-  func worded(_ words: StatisticsSentences) -> String {
+  /// - Parameter caller: the place in the source code that wrote the first line.
+  fileprivate func sentence(caller: NameID?, _ words: StatisticsSentences) -> String {
     let who = words.name(server)
     let other = peer.map(words.name) ?? "any follower"
     let length = duration.map { words.duration($0) }
@@ -56,16 +63,16 @@ extension ProgressFailure: WordedFact {
     switch kind {
     case .noLeaderElected: return sentenceAboutElections(words)
     case .noElectionStarted: return sentenceAboutVacancy(words)
-    case .entryNotCopied: return sentenceAboutCopy(words)
-    case .entryNotCommitted: return sentenceAboutCommit(words)
-    case .commitNotLearned: return sentenceAboutLearning(words)
+    case .entryNotCopied(let logs, let nextIndex): return sentenceAboutCopy(logs, nextIndex, words)
+    case .entryNotCommitted(let isQuorumMatched): return sentenceAboutCommit(isQuorumMatched, words)
+    case .commitNotLearned(let showsLog): return sentenceAboutLearning(showsLog: showsLog, words)
     case .lockHeld:
-      let place = lines[0].caller.map { " that it took at \(words.text($0))" } ?? ""
+      let place = caller.map { " that it took at \(words.text($0))" } ?? ""
       return "\(who) has held the lock\(place)\(during), and its process takes no further step."
-    case .unanswered:
-      let place = lines[0].caller.map { " at \(words.text($0))" } ?? ""
-      let name = request?.rawValue.dropLast("Request".count) ?? ""
-      if let sentCount {
+    case .unanswered(let backlog):
+      let place = caller.map { " at \(words.text($0))" } ?? ""
+      let name = backlog.request.rawValue.dropLast("Request".count)
+      if let sentCount = backlog.sentCount {
         return
           "\(who) did not answer \(other)'s \(name)\(span), but sent \(words.count(sentCount, "request")) of its own."
           + (count > 1 ? " It left \(words.count(count, "request")) unanswered." : "")
@@ -75,8 +82,10 @@ extension ProgressFailure: WordedFact {
         + (count > 1 ? " \(who) left \(words.count(count, "request")) unanswered." : "")
     case .noElection:
       return "From this line on, \(who) heard from no leader, granted no vote and requested none\(during)."
-    case .voteRefused:
-      let ends = logs.map { $0.index == .zero ? "is empty" : "ends at entry \($0.index) (term \($0.term))" }
+    case .voteRefused(let candidateLog, let ownLog):
+      let ends = [candidateLog, ownLog].map {
+        $0.index == .zero ? "is empty" : "ends at entry \($0.index) (term \($0.term))"
+      }
       return
         "\(who) refused \(other) its vote in term \(term), although no message shows another vote in that term. "
         + "The candidate's log \(ends[0]), and its own \(ends[1]).\(again)"
@@ -87,27 +96,27 @@ extension ProgressFailure: WordedFact {
       let next = length == nil ? "sent nothing until that term ended" : "sent nothing\(during)"
       return
         "\(who) received the votes of \(words.names(voters)) in term \(term), a majority with its own, and \(next).\(again)"
-    case .splitVotes, .equalTimeouts:
+    case .splitVotes(let waits), .equalTimeouts(let waits, _):
       let range = waits.map { waits in
         let bounds = [waits.lowerBound, waits.upperBound].map { words.duration($0) }.uniqued
         return " It waited \(bounds.joined(separator: " to ")) between them."
       }
       return
         "In \(words.count(count, "election")) up to term \(term), \(who) was refused by another candidate.\(range ?? "")"
-    case .timerNotReset:
-      let usual = waits.map { ", whose heartbeats came every \(words.duration($0.lowerBound))" } ?? ""
+    case .timerNotReset(let interval):
+      let usual = ", whose heartbeats came every \(words.duration(interval))"
       return
         "\(who) requested votes \(length ?? "right") after it had answered leader \(other)\(usual).\(again)"
     case .leaderSilent:
       return "In term \(term), \(who) sent nothing to \(other)\(during) after this request was answered"
         + (peer == nil ? "." : ", until \(other) started an election.") + again
-    case .staleLeader:
+    case .staleLeader(let request):
       return
         "After this \(request == nil ? "reply" : "request") from \(other), \(who) sent \(words.count(count, "more request")) of term \(term)\(span)."
     case .nextIndexStuck:
       return
         "\(other) rejected prevLogIndex \(shown) in term \(term). It then rejected \(words.count(count, "more request"))\(span), and none had a lower prevLogIndex."
-    case .slowBackoff where leaderships > 1:
+    case .slowBackoff(let leaderships) where leaderships > 1:
       return
         "\(other) rejected \(words.count(count, "request"))\(span) under \(words.count(leaderships, "leadership")) up to term \(term), the last at prevLogIndex \(shown), and had not caught up by the end of the trace."
     case .slowBackoff:
@@ -116,6 +125,9 @@ extension ProgressFailure: WordedFact {
     case .snapshotRepeated:
       return
         "\(other) acknowledged the snapshot up to entry \(shown), and was sent it again \(words.times(count))\(span)."
+    case .entriesRejected(afterSnapshot: true):
+      return
+        "\(who) acknowledged the snapshot up to entry \(shown), but rejected \(words.count(count, "request"))\(span) that named exactly this entry as the previous one."
     case .entriesRejected:
       return
         "The log of \(who) ends at entry \(shown), but it rejected \(words.count(count, "request"))\(span) that named exactly this entry as the previous one."
@@ -162,7 +174,7 @@ extension ProgressFailure: WordedFact {
       "a follower starts an election only if it has not heard from the leader for an election timeout (Raft §5.2, Figure 2)"
     case .leaderSilent:
       "an idle leader repeats heartbeats, to prevent election timeouts (Raft §5.2, Figure 2)"
-    case .staleLeader:
+    case .staleLeader(let request):
       "a server becomes a follower if a \(request == nil ? "reply" : "request") has a later term (Raft §5.1, Figure 2)"
     case .nextIndexStuck, .slowBackoff:
       "after a rejection, the leader lowers nextIndex and retries (Raft §5.3, Figure 2)"
@@ -190,22 +202,24 @@ extension ProgressFailure: WordedFact {
   private var hintAboutCode: String {
     switch kind {
     case .noLeaderElected: hintAboutElections
+    case .noElectionStarted where restartCount > 0:
+      "Unless the test kills these servers, read what each prints just before it restarts."
     case .noElectionStarted:
       "Check that the election timer is restarted after it fires and when a leader steps down. With pre-votes, unless the test separates these servers, check that a failed round is repeated and that a server without a leader grants them."
-    case .entryNotCopied: hintAboutCopy
-    case .entryNotCommitted: hintAboutCommit
-    case .commitNotLearned: hintAboutLearning
+    case .entryNotCopied(_, let nextIndex): hintAboutCopy(nextIndex)
+    case .entryNotCommitted(let isQuorumMatched): hintAboutCommit(isQuorumMatched)
+    case .commitNotLearned(let showsLog): hintAboutLearning(showsLog: showsLog)
     case .lockHeld:
       "After that place, look for a return without an unlock, a second attempt to take the lock, or a wait for a channel, a queue or a reply."
-    case .unanswered where sentCount != nil || wasUnlocked:
+    case .unanswered(let backlog) where backlog.sentCount != nil || backlog.wasUnlocked:
       "The server is still running. Either it drops these requests without a reply, or their handler waits for something that sending does not need."
-    case .unanswered where isRunning && count > 1:
+    case .unanswered(let backlog) where backlog.isRunning && count > 1:
       "The process is still running, so this is probably a deadlock. Dump the stacks, and look for a lock that is taken twice, or held while sending on a channel."
     case .unanswered:
       "The server may have panicked, or its handler may be blocked. Look for a panic in its output, and dump the stacks if there is none."
     case .noElection:
       "Check that the timer is restarted after it fires, and reset only by the leader's requests and by granting a vote."
-    case .voteRefused where logs[0].index < logs[1].index:
+    case .voteRefused(let candidateLog, let ownLog) where candidateLog.index < ownLog.index:
       "Compare the last terms first: the log with the later last term is more up-to-date, even if it is shorter. Also check that votedFor is cleared in a new term."
     case .voteRefused:
       "Check that votedFor is cleared in a new term, and that an equal log counts as up-to-date."
@@ -218,7 +232,7 @@ extension ProgressFailure: WordedFact {
       "Reset the timer on every AppendEntries from the current leader, including heartbeats and rejected requests."
     case .leaderSilent:
       "Check that the heartbeat loop keeps running, at an interval well below the election timeout."
-    case .staleLeader where request != nil:
+    case .staleLeader(request: _?):
       "Either a leader does not compare the term of a request with currentTerm, or it does not get to handle requests while it leads."
     case .staleLeader:
       "Probably the term of a reply is not compared with currentTerm. On a busy machine, the requests may instead have been queued before this reply arrived."
@@ -227,6 +241,8 @@ extension ProgressFailure: WordedFact {
     case .slowBackoff:
       "Let the follower return its conflicting term and that term's first index, and skip to it."
     case .snapshotRepeated: "Check the code that handles the reply to InstallSnapshot."
+    case .entriesRejected(afterSnapshot: true):
+      "Check that prevLogIndex may be the last entry of a snapshot, and which entries an installation keeps."
     case .entriesRejected: "Check the comparison of prevLogIndex with the end of the log."
     case .entriesNotSent: "Check how the entries of a request are taken from the log."
     case .commitStalled, .commitNotShown:

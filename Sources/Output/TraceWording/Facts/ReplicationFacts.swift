@@ -58,19 +58,20 @@ extension SnapshotSeries: WordedFact {
   }
 }
 
-extension ReplicationStall: WordedFact {
-  func worded(_ words: StatisticsSentences) -> String {
-    let name = words.name(server)
-    let during = words.duration(step.bounds, after: "for")
-    return switch step.kind {
-    case .nextIndexStuck:
-      "\(name) rejected \(words.grouped(rejections)) consecutive AppendEntries from \(words.name(step.server))\(words.duration(step.bounds, after: "in"))."
-        + (step.indices.first.map { " Their prevLogIndex never went below \($0)." } ?? "")
-        + (step.peerLastIndex.map { " The follower's log stayed at index \($0)." } ?? "")
+extension Stall {
+  /// The sentence about a standstill, which blames nobody.
+  func measurement(_ words: StatisticsSentences) -> String {
+    let name = words.name(peer ?? server)
+    let during = words.duration(bounds, after: "for")
+    return switch kind {
+    case .nextIndexStuck(let followerEnd):
+      "\(name) rejected \(words.grouped(rejections)) consecutive AppendEntries from \(words.name(server))\(words.duration(bounds, after: "in"))."
+        + (indices.first.map { " Their prevLogIndex never went below \($0)." } ?? "")
+        + (followerEnd.map { " The follower's log stayed at index \($0)." } ?? "")
     case .applyStalled:
-      "\(name) applied nothing after index \(step.indices[0])\(during), while the commit index reached \(step.indices[1]). Its state machine is stale."
+      "\(name) applied nothing after index \(indices[0])\(during), while the commit index reached \(indices[1]). Its state machine is stale."
     default:
-      "The commit index of \(name), leader in term \(step.term), stayed at \(step.indices[0])\(during), although \(words.names(step.voters)) acknowledged entry \(step.indices[1])."
+      "The commit index of \(name), leader in term \(term), stayed at \(indices[0])\(during), although \(words.names(voters)) acknowledged entry \(indices[1])."
     }
   }
 }

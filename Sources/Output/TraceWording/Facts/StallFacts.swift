@@ -2,19 +2,19 @@ package import RaftTraceChecker
 import TraceFormat
 
 /// The words for the first of the five steps that is due when a run ends.
-extension ProgressFailure {
+extension Stall {
   private var shown: LogIndex { indices.first ?? .zero }
   private var due: LogIndex { indices.last ?? .zero }
 
   /// What follows "safe, but" in the first line of a report; nil if the run recovered.
-  func stall(_ words: StatisticsSentences) -> String? {
+  func clause(_ words: StatisticsSentences) -> String? {
     guard lastsToEnd else { return nil }
     let probably = isProbable ? "probably " : ""
     let stuck = "\(words.name(server)) is \(probably)stuck"
     return switch kind {
     case .noLeaderElected: isProbable ? "it ends without a leader" : "no leader is elected"
-    // Without timestamps, the steps may be shorter than a correct election timeout.
     case .noElectionStarted where isProbable: "it ends without a leader"
+    // Without timestamps, the steps may be faster than those that measured the election timeout.
     case .noElectionStarted: "it \(duration == nil ? "probably " : "")stalls without a leader"
     case .entryNotCopied where waiting.count > 1: "\(words.few(waiting)) are \(probably)stuck"
     case .entryNotCopied: shown == .zero ? "\(stuck) with an empty log" : "\(stuck) at entry \(shown)"
@@ -43,11 +43,18 @@ extension ProgressFailure {
   }
 
   func sentenceAboutVacancy(_ words: StatisticsSentences) -> String {
-    "From this line on, term \(term) has no leader, although \(words.few(voters)) keep running. "
+    if restartCount > 0 {
+      return "From this line on, term \(term) has no leader. \(words.few(voters)) each restart at least "
+        + "\(restartCount) times without starting an election."
+    }
+    return "From this line on, term \(term) has no leader, although \(words.few(voters)) keep running. "
       + "\(words.name(server)) stays in that term\(persistence(words))."
+
   }
 
-  func sentenceAboutCopy(_ words: StatisticsSentences) -> String {
+  func sentenceAboutCopy(_ logs: [LogPosition], _ nextIndex: LogIndex?, _ words: StatisticsSentences)
+    -> String
+  {
     let who = words.name(server)
     let leader = words.name(peer ?? server)
     // The terms matter only if the logs conflict, or may.
@@ -60,7 +67,7 @@ extension ProgressFailure {
       + (nextIndex.map { " The leader's nextIndex for it is \($0)." } ?? "")
   }
 
-  func sentenceAboutCommit(_ words: StatisticsSentences) -> String {
+  func sentenceAboutCommit(_ isQuorumMatched: Bool?, _ words: StatisticsSentences) -> String {
     let matches =
       switch isQuorumMatched {
       case true?: " Its matchIndex shows that quorum."
@@ -73,10 +80,10 @@ extension ProgressFailure {
       + "but the leader's commit index stays at \(shown)\(persistence(words)).\(matches)"
   }
 
-  func sentenceAboutLearning(_ words: StatisticsSentences) -> String {
+  func sentenceAboutLearning(showsLog: Bool, _ words: StatisticsSentences) -> String {
     let who = words.name(server)
     let leader = words.name(peer ?? server)
-    let copy = peerLastIndex == nil ? "" : ", which \(who) has"
+    let copy = showsLog ? ", which \(who) has" : ""
     return
       "From this line on, the commit index of \(who) is behind its leader's. It stays at \(shown)\(persistence(words)), "
       + "although \(leader) has committed entry \(due)\(copy)."
@@ -100,7 +107,7 @@ extension ProgressFailure {
       "Unless the test separates these servers, check that votedFor is cleared in a new term, how logs are compared and votes counted, and that each election draws a new timeout."
   }
 
-  var hintAboutCopy: String {
+  func hintAboutCopy(_ nextIndex: LogIndex?) -> String {
     guard let nextIndex, nextIndex > shown.next else {
       return
         "\(check(unless: "stops this server or cuts it off")) that the leader lowers nextIndex after a rejected AppendEntries. Then check the follower's consistency check, and that compacted entries are sent as a snapshot."
@@ -109,7 +116,7 @@ extension ProgressFailure {
       "The leader's nextIndex is beyond the end of this log. \(check(unless: "stops this server or cuts it off")) that the leader lowers it after a rejected AppendEntries."
   }
 
-  var hintAboutCommit: String {
+  func hintAboutCommit(_ isQuorumMatched: Bool?) -> String {
     let opening = check(unless: "drops the replies")
     return switch isQuorumMatched {
     case true?:
@@ -120,19 +127,19 @@ extension ProgressFailure {
     }
   }
 
-  var hintAboutLearning: String {
+  func hintAboutLearning(showsLog: Bool) -> String {
     "\(check(unless: "stops this server or cuts it off")) that heartbeats carry leaderCommit, and that a follower uses it even if a request has no entries."
-      + (peerLastIndex == nil ? " No line shows its log, so it may instead lack the entry." : "")
+      + (showsLog ? "" : " No line shows its log, so it may instead lack the entry.")
   }
 }
 
 extension ClusterWarning {
   /// What does not happen, from which line on, and where to look; nil unless the warning is about a missing step.
   package func stallInBrief(_ words: StatisticsSentences) -> String? {
-    guard let missingStep else { return nil }
+    guard let stallFinding else { return nil }
     let symbols = words.sentences.symbols
-    let line = LinePlaces(symbols).location(missingStep.lines[0], isNamed: true)
+    let line = LinePlaces(symbols).location(stallFinding.lines[0], isNamed: true)
     let place = symbols.isUnnamed(group) ? line : "group \(words.sentences.name(group)), \(line)"
-    return "\(title(words)) (\(place)). \(missingStep.hint)"
+    return "\(title(words)) (\(place)). \(stallFinding.stall.hint)"
   }
 }

@@ -6,23 +6,24 @@ package struct EveryStep {
   package static let option = "--every-step"
   static let condition = "If each step has its line, in true order"
 
-  private let symbols: TraceSymbols
+  private let recording: Recording
 
-  package init(_ symbols: TraceSymbols) { self.symbols = symbols }
+  package init(_ recording: Recording) { self.recording = recording }
 
   /// Whether it was not given, and nothing in the input or the options defeats it.
   private var isOpen: Bool {
-    let limits = symbols.run.promiseLimits
-    return !symbols.run.declaresEveryStep && !limits.isContradicted && !limits.hasUnreadSteps
+    !recording.grants(.everyStep) && !recording.denies(.everyStep) && !recording.hasUnreadSteps
   }
 
-  private var givesOrder: Bool { !symbols.run.promiseLimits.hasSeveralSources }
+  private var givesOrder: Bool { !recording.denies(.order) }
 
   /// What the user would promise, as a clause that begins with "If"; nil if that would not decide the step.
-  package func condition(deciding suspicion: SuspectedStep) -> String? {
-    guard isOpen, let needs = suspicion.deciding, givesOrder || !needs.contains(.order) else { return nil }
+  package func condition(deciding doubt: Finding) -> String? {
+    let needs = doubt.needs
+    guard isOpen, let step = doubt.recorded, Needs.declarable.isSuperset(of: needs) else { return nil }
+    guard givesOrder || !needs.contains(.order) else { return nil }
     guard needs.contains(.voters) else { return Self.condition }
-    return "\(Self.condition), and all \(suspicion.voters.count) servers are voters"
+    return "\(Self.condition), and all \(step.assumedVoterCount) servers are voters"
   }
 
   /// The same for evidence that was not used; nil if the promise would not put it to use.

@@ -23,12 +23,12 @@ extension CheckReport {
   package var alsoViolatedLabel: String { isConditional ? "Also suspected:" : "Also violated:" }
 }
 
-extension TraceSymbols {
+extension ReportContext {
   private static let quotationMaximum = 300
 
   /// The log's own text of a guessed line that a finding cites.
   package func text(ofLine position: SourcePosition) -> String? {
-    guard !run.quotations.isEmpty, let line = run.quotations[describe(position)] else { return nil }
+    guard !quotations.isEmpty, let line = quotations[symbols.describe(position)] else { return nil }
     let words = line.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     return ClippedText.end(VisibleText.escaped(words), limit: Self.quotationMaximum)
   }

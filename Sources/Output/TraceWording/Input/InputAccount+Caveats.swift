@@ -149,7 +149,7 @@ extension InputAccount {
 
   private var emptyFiles: String? {
     guard !context.hasOnlyTestResults(report), !context.isLogWithoutEvents(report),
-      context.symbols.run.behaviors.isEmpty
+      context.recording.behaviors.isEmpty
     else { return nil }
     let names = context.inputs.filter { input in
       // The events of a rotated log are attributed to an older file, so a later file may count none.
@@ -212,8 +212,8 @@ extension InputAccount {
 
   /// Says that a recorder has marked its trace as partial, unless the verdict gives its reason.
   private var partialRecording: String? {
-    guard context.symbols.run.testNotes.unrecorded.isEmpty,
-      let line = groups.lazy.compactMap(\.firstPartialLine).first
+    guard report.recording.unrecorded == nil,
+      let line = report.recordings.lazy.compactMap(\.firstPartialLine).first
     else { return nil }
     return
       "The trace is partial from line \(context.symbols.located(line).line) on: messages are missing, or the membership "

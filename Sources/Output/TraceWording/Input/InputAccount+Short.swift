@@ -24,9 +24,9 @@ extension InputAccount {
   /// The condition under which `--every-step` would decide more; nil if it would not.
   package var promise: String? {
     guard !report.findsViolation else { return nil }
-    let everyStep = EveryStep(context.symbols)
+    let everyStep = EveryStep(report.recording)
     if let reservation = report.reservation { return everyStep.condition(lifting: reservation) }
-    let suspicion = (report.decisiveDoubt ?? doubts.first)?.suspicion
+    let suspicion = report.decisiveDoubt ?? doubts.first
     if let condition = suspicion.flatMap({ everyStep.condition(deciding: $0) }) { return condition }
     // The next command of a report with another finding explains that finding.
     guard diagnosis.notableWarnings.isEmpty, report.deviations.isEmpty else { return nil }

@@ -13,17 +13,17 @@ extension InputAccount {
   }
 
   /// The first contradiction that was set aside, unless the verdict or its reason says more.
-  package var doubts: [Doubt] {
+  package var doubts: [Finding] {
     let isExplained = report.findsViolation || report.reservation != nil || report.decisiveDoubt != nil
     return isExplained ? [] : report.doubts.first.asList
   }
 
-  package func sentence(_ doubt: Doubt) -> String {
-    let places = doubt.lines(context.symbols).map(location).joined(separator: ", ")
+  package func sentence(_ doubt: Finding) -> String {
+    let places = doubt.doubtedLines(context.symbols).map(location).joined(separator: ", ")
     let sentences = Sentences(symbols: context.symbols)
     let parts = [
-      "Possibly, \(doubt.claim(by: sentences)) (\(places)).", doubt.suspicion?.others,
-      doubt.remedy(by: sentences),
+      "Possibly, \(doubt.claim(by: sentences)) (\(places)).", doubt.otherDoubts,
+      doubt.remedy(in: report.recording),
     ]
     return parts.compactMap(\.self).joined(separator: " ")
   }
@@ -31,9 +31,9 @@ extension InputAccount {
   /// Says where `--voters` does not fit the trace.
   private var unusedVoters: String? {
     let symbols = context.symbols
-    switch symbols.run.voters {
+    switch report.recording.voters {
     case nil: return nil
-    case _ where symbols.configurations.count > Set(symbols.run.declaredConfigurations.values).count:
+    case _ where symbols.configurations.count > Set(report.recording.configurations.values).count:
       return "--voters is not used where the input shows a configuration."
     case .count(let count)?:
       guard count < report.servers.count, report.groups == 1 else { return nil }
@@ -60,7 +60,7 @@ extension InputAccount {
 
   /// Only the author of a native trace can change what it records.
   private var isNative: Bool {
-    context.inputs.allSatisfy { $0.format == InputFormat.native.name } && context.symbols.run.kind != .model
+    context.inputs.allSatisfy { $0.format == InputFormat.native.name } && context.recording.kind != .model
   }
 
   package var unusedEvidence: [UnusedEvidence] {
@@ -72,7 +72,7 @@ extension InputAccount {
       case (.unorderedOperations, .unorderedOperations?): report.verdict == .violates
       // A cluster's logs, the excerpt of a run and a damaged trace cannot show every line.
       case (.undeclaredMessages, _), (.undeclaredOperations, _), (.missingStart, _):
-        !context.symbols.hasServerLogs && !context.isFromLogs && context.symbols.run.kind != .model
+        !context.symbols.hasServerLogs && !context.isFromLogs && context.recording.kind != .model
           && report.verdict != .violates
           && context.tally.badLines == context.tally.gaps
       case (.omittedEntries, _), (.omittedFollowers, _): report.damage.isEmpty
@@ -84,7 +84,7 @@ extension InputAccount {
   }
 
   package func sentence(_ unused: UnusedEvidence) -> String {
-    let promise = EveryStep(context.symbols).condition(using: unused.reason).map(EveryStep.advice)
+    let promise = EveryStep(report.recording).condition(using: unused.reason).map(EveryStep.advice)
     let remedy = isNative ? remedyForLoneServer(unused) ?? promise ?? Self.remedy(for: unused.reason) : nil
     return ([omission(unused)] + remedy.asList).joined(separator: " ")
   }
@@ -118,7 +118,7 @@ extension InputAccount {
     case .omittedFollowers:
       "The logs were not followed from line to line, because only leaders append entries (\(place))."
     case .commandForms:
-      context.symbols.printedCommands.habit.map {
+      context.recording.uncomparedCommands.habit.map {
         Sentences(symbols: context.symbols).sentence(ofHabit: $0, location: location)
       } ?? "Some commands were not compared (\(place))."
     case .partialCommands:

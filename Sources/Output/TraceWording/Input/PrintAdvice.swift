@@ -60,8 +60,8 @@ extension InputAccount {
     let hasOnlyPrints =
       !context.inputs.isEmpty && context.inputs.allSatisfy { printFormats.contains($0.format) }
     guard hasOnlyPrints, context.emptyJournals.isEmpty else { return false }
-    let isTest = context.symbols.run.kind == .test
-    if context.symbols.run.declaresKind { return isTest }
+    let isTest = context.recording.kind == .test
+    if context.recording.declaresKind { return isTest }
     if testResults != nil || context.hasOnlyTestResults(report) { return isTest || report.events == 0 }
     // A file without events and without errors has the kind of a cluster only by default.
     let showsNothing = report.events == 0 && !context.hasOnlyErrors(report)

@@ -38,8 +38,8 @@ extension Sentences {
     }
     let cause: String =
       switch violation.clash {
-      case .electedWithoutQuorum(let server, let term, let votes, let voters):
-        "\(name(server)) had \(Numerals.count(votes, "vote")) in term \(term) and needed \(Quorum.majority(of: voters))."
+      case .step(.fewVotes(let tally), let server, let term):
+        "\(name(server)) had \(Numerals.count(tally.supporters.count, "vote")) in term \(term) and needed \(tally.needed)."
       case .differentEntriesCommitted(let index, let a, let b):
         a.index > index
           ? "One log has \(phrase(b)). The other cannot have it, because terms never decrease and it has \(phrase(a))."
@@ -56,19 +56,23 @@ extension Sentences {
   private func shortHeadline(of violation: Finding) -> String? {
     if let request = violation.malformedRequest { return "\(name(request.source)) sent a malformed request" }
     return switch violation.clash {
-    case .twoLeaders, .voteForgotten, .termFell, .commitFell, .entriesDiffer, .campaignWithoutNewTerm: nil
-    case .twoVotes(let voter, _, _, let term): secondVote(of: voter, in: term)
-    case .voteForStaleLog(let voter, _, _, _): headline(.voteLogUpToDate, by: voter)
+    case .step(.forgetsVote, _, _), .step(.lowersTerm, _, _), .step(.lowersCommit, _, _): nil
+    case .step(.votesTwice, let voter, let term): secondVote(of: voter, in: term)
+    case .step(.fewCopies, let server, _)
+    where violation.witnesses.contains(where: \.statement.isAboutStorage):
+      "\(name(server)) committed an entry that no quorum had stored"
+    case .step(let fault, let server, _): headline(fault.rule, by: server)
+    case .twoLeaders, .voteChanged, .entriesDiffer, .campaignWithoutNewTerm: nil
     case .candidateVotesForOther(let server, _, _): "\(name(server)) campaigned without voting for itself"
     case .logTermNotBelowCampaign(let server, _, _): "\(name(server)) campaigned in a term that was not new"
     case .entryTermFalls(let server, _, _): "the terms in \(name(server))'s log decrease"
     case .entryTermAheadOfServer(let server, _, _):
       "\(name(server)) has an entry of a term that it has not reached"
     case .entryGap(let server, _, _): headline(.entriesContiguous, by: server)
-    case .leaderShortensLog(let server, _, _): headline(.leaderKeepsLog, by: server)
+
     case .predecessorsDiffer(let position, _, _):
       "two logs agree on entry \(position.index) but differ before it"
-    case .commitsOldTerm(let leader, _, _, _): headline(.commitNeedsCurrentTerm, by: leader)
+
     case .commitBeyondLog(let server, _, _) where violation.witnesses.showsOnlyCommitIndex:
       "\(name(server))'s log ends before its commit index"
     case .commitBeyondLog(let server, _, _): "\(name(server)) tried to commit beyond the end of its log"
@@ -83,15 +87,11 @@ extension Sentences {
     case .stateHashesDiffer(let index, _, _): "two state machines differ at index \(index)"
     case .acknowledgedBehindOther(let server, _, _, _): headline(.acceptNeedsPrevious, by: server)
     case .committedBeyondVerified(let server, _, _, _): headline(.followerCommitBound, by: server)
-    case .electedWithoutQuorum(let server, _, _, _): headline(.leaderHasVotes, by: server)
-    case .committedWithoutQuorum(let server, _, _, _, _)
-    where violation.witnesses.contains(where: \.statement.isAboutStorage):
-      "\(name(server)) committed an entry that no quorum had stored"
-    case .committedWithoutQuorum(let server, _, _, _, _): headline(.commitNeedsQuorum, by: server)
+
     case .durableTermLost(let server, _, _): headline(.restartKeepsTerm, by: server)
     case .durableEntriesLost(let server, _, _): "\(name(server)) restarted without a committed entry"
     case .acknowledgedWriteLost: "an acknowledged write was lost"
-    case .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .brokenRules: nil
+    case .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .brokenRules, .stall: nil
     case .notLinearizable: "clients received inconsistent results"
     }
   }

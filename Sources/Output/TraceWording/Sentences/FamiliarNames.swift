@@ -35,7 +35,7 @@ struct FamiliarNames {
       }
       guard Self.isID(name) || Self.hasNumericAddress(name) else { return name }
       // A host keeps its name when it joins the cluster again under another ID.
-      if !successors.isEmpty || !symbols.run.lifetimes.later.isEmpty,
+      if !successors.isEmpty || !symbols.lifetimeNames.numbers.isEmpty,
         let host = symbols.declaredDisplayName(server).map({ symbols[$0] }), host != name
       {
         return host
@@ -72,8 +72,8 @@ struct FamiliarNames {
   /// For each member whose ID was given up, the member that runs on its machine now; by canonical server.
   private static func successors(_ symbols: TraceSymbols) -> [ServerID: ServerID] {
     var successors = symbols.logOwners.successors(symbols).filter { isID(symbols[$0.key]) }
-    successors.merge(symbols.run.lifetimes.strays) { $1 }
-    let former = symbols.run.lifetimes.formerServers
+    successors.merge(symbols.lifetimeNames.strays) { $1 }
+    let former = symbols.lifetimeNames.formerServers
     for server in former {
       guard let host = symbols.declaredDisplayName(server) else { continue }
       let namesakes = symbols.servers.map(symbols.canonical).filter {

@@ -3,7 +3,7 @@ package import TraceFormat
 
 /// Why a verdict is INCONCLUSIVE, in the words that every output format uses.
 ///
-/// A new case of `CheckReport.Reservation` needs only its words in `init(_:_:)`.
+/// A new case of `CheckReport.Reservation` needs only its words in `init(_:_:_:)`.
 package struct InconclusiveReason {
   /// A file, or a line of it, that is the subject of the explanation.
   package struct Place {
@@ -37,7 +37,7 @@ package struct InconclusiveReason {
       self.init("guess", report.qualified(story.headline))
       lines = story.steps.compactMap { step in
         step.line.map {
-          ($0, ([step.sentence] + context.symbols.quotation(ofLine: $0).asList).joined(separator: " "))
+          ($0, ([step.sentence] + context.quotation(ofLine: $0).asList).joined(separator: " "))
         }
       }
     } else if !context.behaviors.isEmpty, context.behaviors.allSatisfy(\.value.hasNoServers) {
@@ -54,9 +54,9 @@ package struct InconclusiveReason {
       self.init("noEvents", "FizzBee wrote no counterexample, so nothing was checked")
     } else if case .undecidedRestart(let restart, _)? = report.reservation, restart.kind == .rerun {
       self.init(
-        rerun: restart, report.gravestDoubt, context)
+        rerun: restart, report.gravestDoubt, report.recording, context)
     } else if let reservation = report.reservation {
-      self.init(reservation, context)
+      self.init(reservation, report.recording, context)
     } else if report.suspicion != nil, let doubt = report.decisiveDoubt,
       let story = RunStory(report, context: context)
     {
@@ -64,9 +64,9 @@ package struct InconclusiveReason {
       self.init(
         "unprovenContradiction", story.headline,
         at: line.map { Place(file: context.symbols[$0.file], line: Int($0.line)) },
-        detail: "shows that step. \(doubt.remedy(by: Sentences(symbols: context.symbols)))")
+        detail: "shows that step. \(doubt.remedy(in: report.recording))")
     } else if let doubt = report.decisiveDoubt, !report.isGuess || report.guess == .trusted {
-      self.init(doubt, context.symbols)
+      self.init(doubt, report.recording, context.symbols)
     } else if report.lacksGuarantees {
       self.init("tooLittleInformation", "none of Raft's five safety properties could be checked")
     } else if context.hasOnlyTestResults(report) {
@@ -91,7 +91,7 @@ package struct InconclusiveReason {
     }
   }
 
-  private init(_ reservation: CheckReport.Reservation, _ context: ReportContext) {
+  private init(_ reservation: CheckReport.Reservation, _ recording: Recording, _ context: ReportContext) {
     let symbols = context.symbols
     switch reservation {
     case .unreadElectionLines(_, let file, let lines) where lines.firstCause == .unmarkedRun:
@@ -206,7 +206,7 @@ package struct InconclusiveReason {
         at: Place(file: symbols[line.file], line: Int(line.line)), detail: Self.advice(unjudged.subject))
     case .unorderedOperations(let position):
       let line = symbols.located(position)
-      let advice = EveryStep(symbols).condition(lifting: reservation).map(EveryStep.advice)
+      let advice = EveryStep(recording).condition(lifting: reservation).map(EveryStep.advice)
       self.init(
         "unknownOrder", "a client got a wrong result, if the lines are in order",
         at: Place(file: symbols[line.file], line: Int(line.line)),
@@ -222,12 +222,12 @@ package struct InconclusiveReason {
     }
   }
 
-  private init(_ doubt: Doubt, _ symbols: TraceSymbols) {
-    let lines = doubt.lines(symbols)
+  private init(_ doubt: Finding, _ recording: Recording, _ symbols: TraceSymbols) {
+    let lines = doubt.doubtedLines(symbols)
     self.init(
       "unprovenContradiction", "it seems that \(doubt.claim(by: Sentences(symbols: symbols)))",
       at: lines.last.map { Place(file: symbols[$0.file], line: Int($0.line)) },
-      detail: "\(Self.contradiction(of: lines, symbols)) \(doubt.remedy(by: Sentences(symbols: symbols)))")
+      detail: "\(Self.contradiction(of: lines, symbols)) \(doubt.remedy(in: recording))")
   }
 
   /// Continues a sentence about the last of these lines.
@@ -239,7 +239,9 @@ package struct InconclusiveReason {
   }
 
   /// Gives both readings of a program's own trace in which all servers begin again.
-  private init(rerun restart: UndecidedRestart, _ doubt: Doubt?, _ context: ReportContext) {
+  private init(
+    rerun restart: UndecidedRestart, _ doubt: Finding?, _ recording: Recording, _ context: ReportContext
+  ) {
     let symbols = context.symbols
     let sentences = Sentences(symbols: symbols)
     let first = restart.restarts.min { $0.position < $1.position } ?? restart.restarts[0]
@@ -247,7 +249,7 @@ package struct InconclusiveReason {
     let damage = doubt?.claim(by: sentences) ?? "a rule of Raft is broken"
     let takesHeaders = context.inputs.map(\.format) == [InputFormat.native.name]
     let separation = takesHeaders ? "begin each with a header" : "check each by itself"
-    let proof = symbols.run.declaresEveryStep ? "" : ": pass \(EveryStep.option) to see the proof"
+    let proof = recording.grants(.everyStep) ? "" : ": pass \(EveryStep.option) to see the proof"
     self.init(
       "undecidedLifetime", Self.clause(.unmarkedRun, count: 1, nil),
       at: Place(file: symbols[line.file], line: Int(line.line)),
@@ -259,7 +261,7 @@ package struct InconclusiveReason {
 
   /// Gives both readings of restarts without the earlier state, and asks for the log that decides between them.
   private init(_ restart: UndecidedRestart, violating property: PropertyKind?, _ symbols: TraceSymbols) {
-    let words = StatisticsSentences(forDiagrams: symbols)
+    let words = StatisticsSentences(forDiagrams: symbols, Recording())
     let first = restart.restarts[0]
     let line = symbols.located(first.position)
     let place = Place(file: symbols[line.file], line: Int(line.line))

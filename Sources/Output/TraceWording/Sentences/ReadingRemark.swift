@@ -20,7 +20,16 @@ package struct ReadingRemark {
   {
     ofOwners(report, sentences) + ofFiles(report, context, sentences) + ofOrder(report, sentences)
       + (report.suspicion == nil ? ofIgnoredDecrease(report, context).asList : [])
-      + ofPreCandidates(report).asList
+      + (ofPreCandidates(report) ?? ofOldVote(report, context)).asList
+  }
+
+  private static func ofOldVote(_ report: CheckReport, _ context: ReportContext) -> ReadingRemark? {
+    guard let line = report.excusedStates.oldVote else { return nil }
+    let place = LinePlaces(context.symbols).location(line, isNamed: true)
+    return ReadingRemark(
+      kind: "oldVote", position: line,
+      summary: "A candidate still shows its vote of an earlier term at \(place), and not one for itself.",
+      advice: "A candidate must set votedFor to itself when it raises its term (Raft Figure 2).")
   }
 
   private static func ofPreCandidates(_ report: CheckReport) -> ReadingRemark? {
@@ -45,9 +54,10 @@ package struct ReadingRemark {
       return remark(
         "Not checked: a term or an index decreases at \(place), which may be a late print or a restart.")
     }
-    guard let line = report.excusedStates.commitFall else { return nil }
+    guard let line = report.excusedStates.firstFall else { return nil }
+    let value = report.excusedStates.lateLines.contains(line) ? "term" : "commit index"
     let place = places.location(line, isNamed: true)
-    return remark("A commit index falls at \(place), which may be a restart or a late print.")
+    return remark("A \(value) falls at \(place), which may be a restart or a late print.")
   }
 
   /// The remarks on which cluster or server the lines belong to.

@@ -33,16 +33,10 @@ extension Sentences {
     switch clash {
     case .twoLeaders(let a, let b, let term):
       "\(name(a)) and \(name(b)) were both elected leader in term \(term)"
-    case .twoVotes(let voter, let a, let b, let term):
-      words(for: .votesTwice(first: a, second: b), by: voter, in: term).fault
-    case .voteForgotten(let voter, let given, nil, let term):
-      "\(name(voter)) forgot its vote for \(name(given, from: voter)) in term \(term)"
-    case .voteForgotten(let voter, let given, let now?, let term):
+    case .step(let fault, let server, let term): sentence(fault, by: server, in: term)
+    case .voteChanged(let voter, let given, let now, let term):
       "\(name(voter))'s vote in term \(term) changed from \(name(given, from: voter)) "
         + "to \(name(now, from: voter))"
-    case .termFell(let server, let from, let to): "\(name(server))'s term fell from \(from) to \(to)"
-    case .voteForStaleLog(let voter, let candidate, let candidateLog, let voterLog):
-      voteForStaleLog(voter, candidate, candidateLog, voterLog)
     case .campaignWithoutNewTerm(let server, let term):
       "\(name(server)) started an election in term \(term) without incrementing its term"
     case .candidateVotesForOther(let server, let other, let term):
@@ -58,19 +52,10 @@ extension Sentences {
       "\(name(server)) is in term \(currentTerm) with an entry of term \(entryTerm) in its log"
     case .entryGap(let server, let expected, let found):
       "\(name(server)) appended entry \(found), but its next index was \(expected)"
-    case .leaderShortensLog(let server, let term, let index):
-      words(for: .removesAsLeader(index), by: server, in: term).fault
     case .entriesDiffer(let index, let term): "two different entries have index \(index) and term \(term)"
     case .predecessorsDiffer(let position, let a, let b):
       "entry \(position.index) (term \(position.term)) follows an entry of term \(a) in one log "
         + "and of term \(b) in another"
-    case .commitFell(let server, let from, let to):
-      "\(name(server))'s commit index fell from \(from) to \(to)"
-    case .commitsOldTerm(let leader, let term, let index, let entryTerm):
-      words(
-        for: .commitsOldTerm(LogEntry(index: index, term: entryTerm), isOnEveryVoter: false), by: leader,
-        in: term
-      ).fault
     case .commitBeyondLog(let server, let commitIndex, let last):
       "\(name(server)) tried to commit up to index \(commitIndex), but its log "
         + (last == .zero ? "is empty" : "ends at entry \(last)")
@@ -97,12 +82,6 @@ extension Sentences {
       "\(name(server)) committed entry \(index) as a follower in term \(term), but the leader had "
         + (verified == .zero
           ? "not verified any of its log" : "verified its log only up to index \(verified)")
-    case .electedWithoutQuorum(let server, let term, let votes, let voters):
-      "\(name(server)) became leader in term \(term) without a quorum: "
-        + "\(Numerals.count(votes, "vote")) from \(Numerals.count(voters, "voter"))"
-    case .committedWithoutQuorum(let server, let index, let term, let acknowledgements, let voters):
-      "\(name(server)), leader in term \(term), committed up to index \(index) without a quorum: "
-        + "stored by \(Numerals.grouped(acknowledgements)) of \(Numerals.count(voters, "voter"))"
     case .durableTermLost(let server, let had, let now):
       "\(name(server)) restarted in term \(now), although it had term \(had) on disk"
     case .durableEntriesLost(let server, let had, let now):
@@ -117,7 +96,27 @@ extension Sentences {
     case .notLinearizable(let key, let operations):
       "no order of \(Numerals.count(operations, "operation"))"
         + (key.map { " on \(phrase($0))" } ?? "") + " explains the results that the clients received"
+    case .stall(let stall): stall.warningKind.summary
     case .brokenRules(let misses): Numerals.list(misses.map { "a server \(deed(breaking: $0.rule))" }, "and")
+    }
+  }
+
+  /// A wrong step with all its values, for a report that has no second sentence for them.
+  private func sentence(_ fault: RuleFault, by server: ServerID, in term: Term) -> String {
+    switch fault {
+    case .forgetsVote(let given, _):
+      "\(name(server)) forgot its vote for \(name(given, from: server)) in term \(term)"
+    case .lowersTerm(let from, let to, _): "\(name(server))'s term fell from \(from) to \(to)"
+    case .lowersCommit(let from, let to): "\(name(server))'s commit index fell from \(from) to \(to)"
+    case .votesForStaleLog(let candidate, let theirs, let own):
+      voteForStaleLog(server, candidate, theirs, own)
+    case .fewVotes(let tally):
+      "\(name(server)) became leader in term \(term) without a quorum: "
+        + "\(Numerals.count(tally.supporters.count, "vote")) from \(Numerals.count(tally.voterCount, "voter"))"
+    case .fewCopies(let index, let tally):
+      "\(name(server)), leader in term \(term), committed up to index \(index) without a quorum: "
+        + "stored by \(Numerals.grouped(tally.supporters.count)) of \(Numerals.count(tally.voterCount, "voter"))"
+    default: words(for: fault, by: server, in: term).fault
     }
   }
 

@@ -4,6 +4,8 @@ import TraceFormat
 /// The words of the statistics: titles, headings, and the names and numbers for the sentences of facts.
 package struct StatisticsSentences {
   package let sentences: Sentences
+  /// What the input says about its run.
+  @Indirect package private(set) var recording = Recording()
 
   /// Whether the input is one file from one source, whose server can then be called "the server".
   let hasOneInput: Bool
@@ -15,13 +17,19 @@ package struct StatisticsSentences {
     hasOneInput =
       context.inputs.count == 1 && context.symbols.filesOfSeveralSources.isEmpty
       && context.diagnosis?.statistics?.groups.contains { $0.servers.count > 1 } != true
+    recording = context.recording
     isPaste = context.diagnosis?.statistics?.groups.contains { $0.situation?.paste != nil } == true
   }
 
   /// Uses the shortened names of a diagram's lanes, and never says "the server".
-  package init(forDiagrams symbols: TraceSymbols) {
+  package init(forDiagrams symbols: TraceSymbols, _ recording: Recording) {
     sentences = Sentences(forDiagrams: symbols)
     hasOneInput = false
+    self.recording = recording
+  }
+
+  package init(forDiagrams result: CheckResult) {
+    self.init(forDiagrams: result.symbols, result.report.recording)
   }
 
   /// One or more complete sentences.
@@ -97,10 +105,15 @@ package struct StatisticsSentences {
     let servers = names(group.servers)
     let whole =
       symbols.isUnnamed(group.group) ? nil : "Group \(sentences.name(symbols.source(of: group.group)))"
-    guard let number = symbols.run.lifetimes.number(of: group.group) else {
+    guard let number = symbols.lifetimeNames.numbers[group.group] else {
       return "\(whole ?? "Cluster") of \(servers)"
     }
     return "\(whole.map { "\($0), lifetime" } ?? "Lifetime") \(number) (\(servers))"
+  }
+
+  /// The heading of one of several runs of a test.
+  package func heading(ofTest group: GroupID) -> String {
+    sentences.symbols.lifetimeName(of: group)?.withCapital ?? "Group \(sentences.name(group))"
   }
 
   /// Counts the groups that a screen does not show, and names the first few.
@@ -112,9 +125,14 @@ package struct StatisticsSentences {
       group.shownLeaderships.count > 1 || !group.facts(.depositions, UnplacedLeader.self).isEmpty
     }
     let names = rest.prefix(3).map { $0.isOneOfSeveral ? heading(of: $0) : sentences.name($0.group) }
-    return "\(Numerals.count(rest.count, "more group")) (--details), "
+    return summary(ofGroups: rest.count, changed: changed, names: Array(names))
+  }
+
+  /// The same, from the number of such groups, the number with a change of leader, and the first names.
+  package func summary(ofGroups count: Int, changed: Int, names: [String]) -> String {
+    "\(Numerals.count(count, "more group")) (--details), "
       + "\(changed == 0 ? "none" : Numerals.grouped(changed)) with a leader change: "
-      + names.joined(separator: ", ") + (rest.count > names.count ? ", …" : "")
+      + names.joined(separator: ", ") + (count > names.count ? ", …" : "")
   }
 
   /// Which period is shown; nil if it is the whole trace.

@@ -14,6 +14,14 @@ extension FaultyStep {
     case .votesTwice: "Check how the RequestVote handler tests votedFor, and what clears it."
     case .votesForStaleLog: "Check that the RequestVote handler compares last terms, then indices."
     case .winsWithStaleLog: "Check the handlers of RequestVote and its reply, and record every vote."
+    case .fewVotes where fault.hasAlternative:
+      "Check that votedFor is cleared only for a higher term and is saved, and then which votes a candidate counts."
+    case .followsEarlierLeader where fault.hasAlternative:
+      "Check that the AppendEntries handler rejects an earlier term, and that the code which sends AppendEntries tests the role again."
+    case .storesOtherCommand(_, _, movesSnapshot: true):
+      "Check how many entries the log loses when a snapshot is taken, installed or loaded."
+    case .leadsWithOutdatedVoters:
+      "Check that a server uses the latest configuration in its log, or applies all committed changes of members before it starts an election."
     case .fewVotes: "Check which votes a candidate counts, and that a new election resets them."
     case .followerLeads: "Check that the code which sends AppendEntries tests the role again."
     case .keepsOffice: "Check that each handler steps down when it adopts a higher term."

@@ -20,7 +20,9 @@ extension RunStory {
     var warnings = diagnosis.notableWarnings.filter { $0.kind != .testFailed }
     // Of several tests in one log, those that passed do not explain a failure.
     if report.groups > 1, !failed.isEmpty,
-      failed.allSatisfy({ test in groups.contains { $0.group == test.group } })
+      failed.allSatisfy({ test in
+        test.group != TraceSymbols.defaultGroup || groups.contains { $0.group == test.group }
+      })
     {
       warnings.removeAll { warning in !failed.contains { $0.group == warning.group } }
     }
@@ -32,10 +34,10 @@ extension RunStory {
     // A simulator that crashes servers also fires their timers at random.
     let hasCrashes = groups.contains { !$0.discontinuities.isEmpty }
     var expected = hasRecovered ? Self.symptoms.union(hasCrashes ? [.timerNotReset] : []) : []
-    stall = warnings.lazy.compactMap { $0.missingStep?.stall(words) }.first
+    stall = warnings.lazy.compactMap { $0.missingStep?.clause(words) }.first
     // Printed states do not record the tester's faults, and a test that passed has withstood them.
     let hidesFaults = context.inputs.contains { $0.tally.printedStates != nil }
-    let hasPassed = failed.isEmpty && context.inputs.contains { $0.tally.tests.passedCount > 0 }
+    let hasPassed = failed.isEmpty && context.recording.runnerResults.passedCount > 0
     if hasPassed || stall != nil || hidesFaults && failed.isEmpty { expected.formUnion(Self.symptoms) }
     warnings.removeAll {
       $0.missingStep == nil && (expected.contains($0.kind) || hasRecovered && $0.facts[0] is LaggingCandidate)
@@ -71,19 +73,23 @@ extension RunStory {
       }
       // The lines below the headline show a single leader at a glance.
       let hasTurns = chapters?.turns.isEmpty == false
-      if opening.isEmpty || hasTurns || groups.flatMap(\.history.leaderships).count > 1 {
+      let told = report.chapters.values.reduce(0) { $0 + $1.total.elections }
+      let elections = diagnosis.statistics == nil ? told : groups.flatMap(\.history.leaderships).count
+      if opening.isEmpty || hasTurns || elections > 1 {
         let title = chapters.map { ChapterWords($0, words.sentences).title + "." }
-        opening += (title ?? Self.leaders(of: groups, words)).asList
+        let count =
+          report.groups > 1 && groups.isEmpty ? Self.elections(elections, in: report.groups, words) : nil
+        opening += (title ?? count ?? Self.leaders(of: groups, words)).asList
       }
     }
     if steps.isEmpty, failed.isEmpty, report.guess != nil, chapters == nil {
       steps = Self.latestLeaders(of: groups, words)
     }
-    if steps.isEmpty { steps = groups.compactMap(\.latestEntry).flatMap { $0.steps(words) } }
+    if steps.isEmpty { steps = report.recordings.compactMap(\.latestEntry).flatMap { $0.steps(words) } }
     headline = String(opening.joined(separator: " ").dropLast())
     alsoSeen = (warnings.map { $0.sentence(words) } + deviations.map(\.brief)).uniqued
-    if warning != nil || !failed.isEmpty, let servers = groups.first(where: \.isFromTest)?.servers {
-      testerFaults = Self.testerFaults(among: servers, words)
+    if warning != nil || !failed.isEmpty, let servers = report.recordings.first?.servers {
+      testerFaults = Self.testerFaults(among: servers, report.recording.test, words)
     }
   }
 
@@ -170,13 +176,15 @@ extension RunStory {
     }
   }
 
+  private static func elections(_ count: Int, in groups: Int, _ words: StatisticsSentences) -> String? {
+    guard count > 0 else { return nil }
+    return "The trace shows \(words.count(count, "successful election")) in \(words.count(groups, "group"))."
+  }
+
   private static func leaders(of groups: [StatisticsReport.Group], _ words: StatisticsSentences) -> String? {
     let all = groups.flatMap(\.history.leaderships)
     guard let last = all.last, groups.allSatisfy(\.history.unplacedLeaders.isEmpty) else { return nil }
-    guard groups.count == 1 else {
-      return
-        "The trace shows \(words.count(all.count, "successful election")) in \(words.count(groups.count, "group"))."
-    }
+    guard groups.count == 1 else { return elections(all.count, in: groups.count, words) }
     let who = words.name(last.leader)
     let term = words.term(last.term)
     return all.count == 1
@@ -184,8 +192,9 @@ extension RunStory {
       : "The trace shows \(words.grouped(all.count)) successful elections. \(who) won the last, in \(term)."
   }
 
-  private static func testerFaults(among servers: [ServerID], _ words: StatisticsSentences) -> String? {
-    let notes = words.sentences.symbols.run.testNotes
+  private static func testerFaults(
+    among servers: [ServerID], _ notes: TestNotes, _ words: StatisticsSentences
+  ) -> String? {
     let cutOff = servers.filter { !notes.reachesMajority($0, of: servers) }
     // A tester may cut all links as it cleans up.
     guard !cutOff.isEmpty, cutOff.count < servers.count else {
@@ -200,10 +209,13 @@ extension ClusterWarning {
   /// The facts of a story: of a missing step, the first server's with what its messages add, and then the other servers'.
   fileprivate var toldFacts: [any Fact] {
     guard let first = missingStep else { return facts }
-    let refinements = facts.all(ReplicationStall.self).filter {
-      $0.server == first.server && $0.step.term == first.term && $0.step.lastsToEnd
+    let findings = facts.all(Finding.self)
+    let stalls = findings.filter { !$0.stall.isStandstill }
+    let refinements = findings.filter {
+      $0.stall.isStandstill && $0.subject == first.server && $0.stall.term == first.term
+        && $0.stall.lastsToEnd
     }
-    return [any Fact](joining: [first], refinements, Array(facts.all(ProgressFailure.self).dropFirst()))
+    return Array(stalls.prefix(1) + refinements + stalls.dropFirst())
   }
 }
 

@@ -62,7 +62,7 @@ extension RunStory {
       violation.witnesses.last?.statement.changesLog == true
     {
       remarks.append(
-        sentences.symbols.run.kind == .test || report.writtenReading.applies
+        report.recording.kind == .test || report.writtenReading.applies
           ? "\(words.name(server)) may just have followed a leader that lacks these entries."
           : sentences.earlierCause(ofLossAt: server))
     }
@@ -115,6 +115,9 @@ extension StatisticsSentences {
     if story.traced?.fault.followsStepDown == true, case .roleIs(.follower, let term)? = step.statement {
       return "\(who) steps down\(sentences.phrase(term, after: "in"))"
     }
+    if story.traced?.fault.hasAlternative == true, case .votedForNobody(let term)? = step.statement {
+      return "\(who) no longer has its vote of term \(term)"
+    }
     guard step.part == .cause, case .wrongStep = story.cause else { return event(step) }
     if case .followerLeads? = story.traced?.fault, let term = story.traced?.term {
       return "\(who) sends as leader of term \(term)"
@@ -129,7 +132,9 @@ extension StatisticsSentences {
       return "\(who) lowers its commit index to \(index)"
     case (.statement(.commitIs(let index)), _): return "\(who)'s commit index is now \(index)"
     case (.statement(.committed(let index, _)), _):
-      if case .commitFell = story.subject.clash { return "\(who) lowers its commit index to \(index)" }
+      if case .step(.lowersCommit, _, _) = story.subject.clash {
+        return "\(who) lowers its commit index to \(index)"
+      }
       if case .commitBeyondLog = story.subject.clash { return "\(who) tries to commit up to entry \(index)" }
     case (.statement(.votedForNobody(let term)), _): return "\(who) now has no vote in term \(term)"
     case (.statement(.configurationIs(let voters)), _):
@@ -149,9 +154,9 @@ extension StatisticsSentences {
     switch (clash, statement) {
     case (.twoLeaders(let a, let b, _), .becameLeader), (.twoLeaders(let a, let b, _), .leads):
       return "\(event), in which \(name(a == step.server ? b : a)) was leader too."
-    case (.twoVotes(_, let a, let b, _), .voted(let candidate, _)):
+    case (.step(.votesTwice(let a, let b), _, _), .voted(let candidate, _)):
       return "\(event), although it voted for \(sentences.name(a == candidate ? b : a, from: step.server))."
-    case (.voteForStaleLog(_, let candidate, _, _), .voted):
+    case (.step(.votesForStaleLog(let candidate, _, _), _, _), .voted):
       return "\(event), although \(name(candidate))'s log is less up-to-date."
     case (.leaderLacksCommitted(_, _, _, let index, _, _), .becameLeader),
       (.leaderLacksCommitted(_, _, _, let index, _, _), .leads):
@@ -160,9 +165,9 @@ extension StatisticsSentences {
       return "\(event), although it has committed up to entry \(index)."
     case (.leaderLacksCommitted(let leader, let term, _, let index, _, _), .committed):
       return "\(event). \(name(leader)), the leader of term \(term), lacks entry \(index)."
-    case (.leaderShortensLog, .truncated): return "\(event), although it is leader."
+    case (.step(.removesAsLeader, _, _), .truncated): return "\(event), although it is leader."
     case (.predecessorsDiffer, .entryFollows): return "\(event), unlike the same entry in another log."
-    case (.committedWithoutQuorum, .committed): return "\(event) without a quorum."
+    case (.step(.fewCopies, _, _), .committed): return "\(event) without a quorum."
     // The server's commit index need not have moved, if its entry was replaced.
     case (.differentEntriesCommitted(let index, _, _), .committed(let own, let term)):
       let entry = sentences.phrase(LogEntry(index: own, term: term))
@@ -196,11 +201,7 @@ extension ViolationStory {
   }
 
   fileprivate var isAboutKeptVote: Bool {
-    if case .voteForgotten = subject.clash {
-      true
-    } else {
-      breaks(.restartKeepsVote)
-    }
+    subject.property == .voteDurable || breaks(.restartKeepsVote)
   }
 }
 

@@ -80,7 +80,7 @@ package struct RunStory {
       describe(story, in: report, warnings: diagnosis.warnings, words)
       if report.isConditional {
         cause = cause.map { .init(text: $0.text, isCertain: false) }
-      } else if !context.isFromLogs, context.symbols.run.kind != .cluster || report.writtenReading.applies {
+      } else if !context.isFromLogs, context.recording.kind != .cluster || report.writtenReading.applies {
         damage = Self.damage(in: report, story)
       }
       harm = story.harm.map(words.sentences.sentence(ofDamage:))
@@ -88,7 +88,7 @@ package struct RunStory {
       describe(suspicion, in: report, words.sentences)
     } else {
       let group = report.groups == 1 ? report.chapters.keys.first : nil
-      chapters = group.flatMap { report.chaptersOfTest(in: $0, context.symbols) }
+      chapters = group.flatMap { report.chaptersOfTest(in: $0) }
       isUndeclaredTest = failed.isEmpty && !Self.isTest(report, diagnosis, context)
       let isStalled = diagnosis.warnings.contains { $0.missingStep != nil }
       if !isUndeclaredTest || chapters != nil || isStalled {
@@ -102,9 +102,10 @@ package struct RunStory {
   /// Whether the reader is an implementer; a trace that does not declare its kind may show a recorder or a tester.
   private static func isTest(_ report: CheckReport, _ diagnosis: Diagnosis, _ context: ReportContext) -> Bool
   {
-    context.symbols.run.kind == .test || diagnosis.cluster == nil && !report.deviations.isEmpty
-      || diagnosis.statistics?.groups.contains { $0.isFromTest } == true
-      || context.inputs.map(\.tally.tests).contains { $0.isLabOutput || report.isGuess && $0.passedCount > 0 }
+    context.recording.kind == .test || diagnosis.cluster == nil && !report.deviations.isEmpty
+      || !report.recordings.isEmpty
+      || context.inputs.contains(where: \.tally.tests.isLabOutput)
+      || report.isGuess && context.recording.runnerResults.passedCount > 0
   }
 
   /// The steps that matter most, in order.

@@ -32,7 +32,18 @@ extension Sentences {
     let rule = faulty.rule
     return RuleSentences(
       headline: "\(subject) \(ownDeed ?? deed(breaking: faulty.rule))", cause: words(for: faulty).cause,
-      rule: RuleSentences.rule(rule.sentence, rule.reference))
+      rule: requirement(brokenBy: faulty.fault) ?? RuleSentences.rule(rule.sentence, rule.reference))
+  }
+
+  /// Nil if the sentence of the fault's rule covers it.
+  private func requirement(brokenBy fault: RuleFault) -> String? {
+    switch fault {
+    case .leadsWithOutdatedVoters:
+      "A candidate's configuration is at most one change behind its log (dissertation §4.1)."
+    case .storesOtherCommand(_, _, movesSnapshot: true):
+      "The entries after a snapshot keep their indices (Raft §7)."
+    default: nil
+    }
   }
 
   /// A server's name keeps its spelling.

@@ -69,15 +69,17 @@ private struct FaultWords {
       (
         "voted for both \(name(first)) and \(name(second)) in term \(term)", ""
       )
-    case .votesForStaleLog(let candidate, let theirs, let own):
-      (
-        "voted for \(name(candidate)), which lacked entry \(own.index) of term \(own.term)",
-        "\(name(candidate))'s log \(end(theirs)), so it was less up-to-date than the voter's."
-      )
+    case .votesForStaleLog(let candidate, let theirs, let own): staleVote(for: candidate, theirs, own)
     case .winsWithStaleLog(let own, let voter, let theirs):
       (
         "was elected with a log that no quorum may vote for",
         "Its log \(end(own)), and \(name(voter))'s \(end(theirs)). Either a voter compared the logs wrongly, or the votes were miscounted."
+      )
+    case .fewVotes(let tally) where !tally.forgetful.isEmpty:
+      (
+        "led term \(term) without a quorum, or with second votes",
+        "\(sentences.names(tally.forgetful)) had lost a vote of that term, and may have voted again without recording it. "
+          + "Otherwise the votes were miscounted. It needed \(needed(tally))."
       )
     case .fewVotes(let tally):
       ("led term \(term) without a quorum", "\(shown("vote", "votes", tally)) It needed \(needed(tally)).")
@@ -110,7 +112,12 @@ private struct FaultWords {
       )
     case .storesForeignEntry(let own, nil):
       ("stored \(entry(own)) without a leader", "It was in term \(term), for which no leader was shown.")
-    case .storesOtherCommand(let own, let leader):
+    case .storesOtherCommand(let own, let leader, movesSnapshot: true):
+      (
+        "had another command than its leader as \(entry(own)) when its snapshot changed",
+        "Only \(name(leader)) could create that entry."
+      )
+    case .storesOtherCommand(let own, let leader, _):
       (
         "stored another command than its leader as \(entry(own))",
         "Only \(name(leader)) could create that entry."
@@ -131,10 +138,12 @@ private struct FaultWords {
         leader.map { "Its leader \(name($0)) had the same entry." }
           ?? "No leader that lacks this entry was shown."
       )
-    case .followsEarlierLeader(let own, let leader, let led):
+    case .followsEarlierLeader(let own, let leader, let led, let mayHaveSentLater):
       (
         "replaced \(entry(own)) with entries of \(name(leader)), the leader of term \(led)",
-        "It was already in term \(term), in which no leader with those entries is shown."
+        mayHaveSentLater
+          ? "Either it accepted a delayed request of term \(led), or \(name(leader)) had stepped down and still sent as leader, with the new term \(term)."
+          : "It was already in term \(term), in which no leader with those entries is shown."
       )
     case .forgetsEntry(let own) where losesOwnCommit:
       (
@@ -186,6 +195,11 @@ private struct FaultWords {
         "moved to a configuration whose quorums need not overlap those of one still in use",
         "\(sentences.set(firstQuorum)) decided for \(sentences.set(first)), and \(sentences.set(secondQuorum)) for \(sentences.set(second))."
       )
+    case .leadsWithOutdatedVoters(let own, let later):
+      (
+        "was elected under the outdated configuration \(sentences.set(own))",
+        "Its log had two later changes, the first to \(sentences.set(later))."
+      )
     case .countsForeignVote(let voter, let voteTerm?, let isKept):
       (
         "counted a vote of \(voteTerm < term ? "an earlier" : "another") term",
@@ -228,6 +242,18 @@ private struct FaultWords {
         "It made the entry as leader, was interrupted, and did not check its role again."
       )
     }
+  }
+
+  private func staleVote(for candidate: ServerID, _ theirs: LogEnd, _ own: LogEnd) -> (
+    deed: String, explanation: String
+  ) {
+    guard let theirs = theirs.position, let own = own.position else {
+      return ("voted for \(name(candidate)), whose log was behind its own", "")
+    }
+    return (
+      "voted for \(name(candidate)), which lacked \(entry(own))",
+      "\(name(candidate))'s log \(end(theirs)), so it was less up-to-date than the voter's."
+    )
   }
 
   private func falseAcknowledgement(of index: LogIndex) -> String {

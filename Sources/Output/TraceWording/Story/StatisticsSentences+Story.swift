@@ -60,11 +60,11 @@ extension StatisticsSentences {
     else { return explanation(of: story).cause }
     let who = name(step.server)
     return switch story.subject.clash {
-    case .voteForgotten(_, _, nil, _):
+    case .step(.forgetsVote, _, _):
       "\(who) restarted without its vote, so votedFor was not saved or not loaded."
-    case .voteForgotten, .twoVotes:
+    case .voteChanged, .step(.votesTwice, _, _):
       "\(who) restarted with a different vote, so votedFor was not saved or not loaded."
-    case .termFell, .durableTermLost:
+    case .step(.lowersTerm, _, _), .durableTermLost:
       "\(who) restarted in an earlier term, so currentTerm was not saved or not loaded."
     default: explanation(of: story).cause
     }
@@ -79,7 +79,7 @@ extension StatisticsSentences {
       losses.all(TermLoss.self).allSatisfy { $0.after == .zero }
       && losses.all(LogLoss.self).allSatisfy { $0.after == .zero }
     // A test may lose the term and keep the log.
-    guard isEmpty, sentences.symbols.run.kind != .test || !losses.all(LogLoss.self).isEmpty else {
+    guard isEmpty, recording.kind != .test || !losses.all(LogLoss.self).isEmpty else {
       return servers.count == 1 && losses.count == 1
         ? sentence(losses[0]) : "\(names(servers)) restarted with older state."
     }

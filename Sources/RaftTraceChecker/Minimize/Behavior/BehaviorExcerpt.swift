@@ -9,6 +9,7 @@ struct BehaviorExcerpt: ReductionProblem {
   private let symbols: TraceSymbols
   /// The states that every excerpt has: the first, those that tell the story, and the one before the wrong step.
   private let required: Set<Int>
+  private let dependencies: [Int]
 
   /// Of more dependencies than this, an excerpt keeps only those that the check needs.
   static let fewSteps = 20
@@ -17,15 +18,17 @@ struct BehaviorExcerpt: ReductionProblem {
     self.original = original
     self.target = target
     self.symbols = symbols
-    let wrong = original.wrongStep
+    let story = original.story
+    let evidence = original.behavior.evidence(for: original.fault.finding)
+    let wrong = original.wrongState
+    dependencies = story.dependencies
     required = Set(
-      original.behavior.states.prefix(1).map(\.number) + original.story.steps + wrong.evidence
-        + [wrong.state - 1, wrong.state])
+      original.behavior.states.prefix(1).map(\.number) + story.keyStates + evidence + [wrong - 1, wrong])
   }
 
   /// The excerpt, or nil if none was found, and the number of candidates.
   func run(progress: @escaping (MinimizationProgress) -> Bool) -> (result: Counterexample?, calls: Int) {
-    var numbers = original.story.dependencies.filter { !required.contains($0) }
+    var numbers = dependencies.filter { !required.contains($0) }
     if let result = excerpt(numbers) {
       if result.behavior.states.count - 1 <= Self.fewSteps { return (result, 1) }
     } else {
@@ -46,7 +49,7 @@ struct BehaviorExcerpt: ReductionProblem {
     let states = original.behavior.states.filter { kept.contains($0.number) }
     for claims: TraceClaims in [[.isComplete, .showsMessages], []] {
       if let result = original.replacing(states: states, origin: .excerpt, withdrawing: claims, symbols),
-        result.wrongStep.isSame(as: original.wrongStep),
+        result.hasWrongStep(of: original),
         (target ?? result.target)?.isShown(by: result.report) == true,
         !claims.isEmpty || original.confirms(result),
         KeptRules(original.report).areKept(in: result.report)
@@ -63,16 +66,12 @@ extension Counterexample {
   fileprivate func confirms(_ excerpt: Counterexample) -> Bool {
     ViolationTarget.all(of: excerpt.report).allSatisfy { excerpt.ends(of: $0).isSubset(of: ends(of: $0)) }
   }
-}
 
-extension BehaviorStory.WrongStep {
-  fileprivate func isSame(as other: Self) -> Bool {
-    guard state == other.state, server == other.server else { return false }
+  fileprivate func hasWrongStep(of other: Counterexample) -> Bool {
+    guard wrongState == other.wrongState, fault.step.server == other.fault.step.server else { return false }
     // Without the replay, the step may be blamed under another name; a count of servers must not change.
-    switch ground.faulty?.fault {
-    case nil: return true
-    case let fault where fault == other.ground.faulty?.fault: return true
-    default: return other.ground.faulty == nil && rule == other.rule
-    }
+    guard let own = fault.recorded?.fault else { return true }
+    guard let original = other.fault.recorded?.fault else { return fault.rule == other.fault.rule }
+    return own == original
   }
 }

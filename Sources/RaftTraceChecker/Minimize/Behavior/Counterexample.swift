@@ -4,23 +4,26 @@ import TraceFormat
 package struct Counterexample {
   package let group: GroupID
   package let behavior: CheckedBehavior
-  package let wrongStep: BehaviorStory.WrongStep
-  let story: BehaviorStory
+  let fault: Fault
+  /// The number of the state to which the wrong step leads.
+  package let wrongState: Int
   let trace: RecordedTrace
   let report: CheckReport
 
   /// The first behavior of a model that has a wrong step; nil for other inputs.
   package init?(_ trace: RecordedTrace, report: CheckReport, symbols: TraceSymbols) {
-    guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep,
-      let behavior = symbols.run.behaviors[story.group]
+    guard let group = report.chosenBehavior, let fault = report.fault(ofBehavior: group),
+      let behavior = trace.recording.behaviors[group]
     else { return nil }
-    self.story = story
+    self.group = group
     self.behavior = behavior
+    self.fault = fault
     self.trace = trace
     self.report = report
-    group = story.group
-    wrongStep = step
+    wrongState = behavior.state(of: fault.finding)
   }
+
+  var story: Story { Story(of: behavior, in: group, report) }
 
   /// Checks other states of the same specification; nil if they have no wrong step.
   func replacing(
@@ -35,20 +38,16 @@ package struct Counterexample {
       other.failure = nil
       other.ending = .finite
     }
-    var events = RecordedTrace(dialects: [dialect]).withdrawing(claims)
+    var events = trace.emptied(dialects: [dialect]).withdrawing(claims)
     // As in the reader, the trace omits the messages of a partly known network, and those from a server to itself.
     let hasCalls = behavior.checker == "FizzBee"
     let showsMessages = dialect.showsMessages || hasCalls
     events.lines = states.flatMap(\.events)
       .filter { $0.kind.message.map { showsMessages && $0.destination != .known($0.source) } ?? true }
       .map { RecordedTrace.Line($0) }
-    let all = symbols.run.behaviors
-    symbols.run.behaviors = [group: other]
-    defer { symbols.run.behaviors = all }
+    events.recording.behaviors = [group: other]
     return Self(events, report: events.check(symbols: symbols), symbols: symbols)
   }
-
-  var wrongLine: SourcePosition? { behavior.states.first { $0.number == wrongStep.state }?.position }
 
   var dialect: SourceDialect {
     trace.dialects.count == 1 ? trace.dialects[0] : SourceDialect(common: trace.dialects)
@@ -66,7 +65,7 @@ package struct Counterexample {
 
   private func soonest(of targets: [ViolationTarget]) -> ViolationTarget? {
     targets.compactMap { target in
-      end(of: target, from: wrongStep.state).map { (target: target, end: $0) }
+      end(of: target, from: wrongState).map { (target: target, end: $0) }
     }.min { $0.end < $1.end }?.target
   }
 

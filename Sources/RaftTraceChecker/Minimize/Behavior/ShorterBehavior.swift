@@ -31,7 +31,7 @@ final class ShorterBehavior: ReductionProblem {
     let behavior = original.behavior
     guard behavior.origin != .excerpt, behavior.droppedStates == 0,
       let rerun = SpecRerun(behavior.states, dialect: original.dialect, mayContinue: mayContinue),
-      let wrong = rerun.schedule.first(where: { $0.id == original.wrongStep.state })
+      let wrong = rerun.schedule.first(where: { $0.id == original.wrongState })
     else { return nil }
     self.original = original
     self.target = target
@@ -70,9 +70,9 @@ final class ShorterBehavior: ReductionProblem {
       let result = shortestPrefix(of: whole, from: place + 2), keptRules.areKept(in: result.report)
     else { return nil }
     let end = result.behavior.states.count
-    let named = result.wrongStep
-    if named.state >= 2, wrongStep.repeats(run.steps[named.state - 2]),
-      named.kind == original.wrongStep.kind
+    let named = result.wrongState
+    if named >= 2, wrongStep.repeats(run.steps[named - 2]),
+      result.fault.finding.name == original.fault.finding.name
     {
       if end < best?.behavior.states.count ?? .max { best = result }
     } else if end < best?.behavior.states.count ?? 0 {

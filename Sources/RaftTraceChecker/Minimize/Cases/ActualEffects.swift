@@ -25,6 +25,9 @@ struct ActualEffects {
 
   /// The effects that these inputs can have had, the most telling first.
   func effects(of inputs: [CaseInput]) -> [ActualEffect] {
+    // The line that removes an entry shows no effect of keeping its configuration.
+    let keepsConfiguration = record.miss?.rule == .configurationIsLatest && record.step.statement.showsLog
+    guard !keepsConfiguration else { return [] }
     let all = ofTally ?? stated(by: record.step.statement, inputs)
     return all.filter { follows($0, from: inputs) }.uniqued
   }

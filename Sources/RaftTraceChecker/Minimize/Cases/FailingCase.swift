@@ -18,7 +18,8 @@ package struct FailingCase {
 
   /// Nil unless the story blames one step, and a correct server does something else on the same inputs.
   init?(of story: ViolationStory, _ record: StepRecord) {
-    guard var setting = CaseSetting(record) else { return nil }
+    // A test of this server would pass if the fault is that of another.
+    guard story.traced?.fault.hasAlternative != true, var setting = CaseSetting(record) else { return nil }
     let effects = ActualEffects(of: story, record, in: setting)
     var found = ExpectedResult.ofAlternatives(in: setting, against: effects)
     if found.isEmpty, setting.given.mayHaveLongerLog {

@@ -16,7 +16,7 @@ struct RecordedTrigger {
     if let restart = record.restartPlace { return [restart] }
     // A line that receives a reply shows the leader's indices after it.
     if record.miss?.follower != nil, events.last?.receivedMessage != nil { return [events.count - 1] }
-    let own = record.inputs.places
+    let own = record.inputs.places.filter(mayCauseStep)
     guard let last = own.last, let message = events[last].receivedMessage else { return own }
     let earlier = miscountableReplies(upTo: last) + earlierVoteRequests(before: last, message)
     let all = Set(own + earlier).sorted()
@@ -24,6 +24,14 @@ struct RecordedTrigger {
     let isAboutLog = message.isLogReply || message.isLogRequest
     // A leader's commit does not follow from a message about votes.
     return commitsInOffice && !isAboutLog ? [] : all
+  }
+
+  /// False for the request of a vote that a line shows as recorded, if a later line loses that vote.
+  private func mayCauseStep(at place: Int) -> Bool {
+    guard case .votedForNobody = record.step.statement, let request = events[place].receivedMessage,
+      request.body.type == .requestVoteRequest, place < record.stepPlace
+    else { return true }
+    return !events[place..<record.stepPlace].contains { $0.observation.votedFor == .known(request.source) }
   }
 
   /// The replies since a leader has had the entry that it commits, from the first that a correct server does not count.

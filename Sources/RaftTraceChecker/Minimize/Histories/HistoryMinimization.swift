@@ -46,7 +46,8 @@ struct HistoryMinimization {
         return progress(MinimizationProgress(pass: "operations", size: size, oracleCalls: candidateCount))
       } : (calls: violation.witnesses.compactMap(\.clientReturn), isMinimal: true)
     guard let proof else { return nil }
-    let result = lines(of: proof.calls, in: violation.group)
+    var result = lines(of: proof.calls, in: violation.group)
+    result.acceptance = report.acceptance
     let resultReport = result.check(symbols: symbols)
     guard target.isShown(by: resultReport) else { return nil }
     return Minimization(

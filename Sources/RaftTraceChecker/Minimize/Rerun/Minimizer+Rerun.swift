@@ -50,6 +50,7 @@ extension Minimizer {
       schedule, symbols: symbols, target: target, keptRules: KeptRules(report), progress: progress)
     search.mutations = knowsMutations ? mutations : []
     search.damage = damage
+    search.acceptance = trace.acceptance
     search.isCondensed = condensation != nil
     search.comparesMessages = trace.dialects.allSatisfy(\.showsMessages)
     search.shape = report.shape(of: target, comparesMessages: search.comparesMessages)
@@ -82,7 +83,7 @@ extension Minimizer {
     let names = CanonicalNames(outcome.executed, servers: outcome.problem.rerun.servers)
     let result = RerunTrace(
       outcome.executed, of: outcome.problem.rerun, showing: outcome.problem.shape, symbols: symbols,
-      names: names
+      accepting: trace.acceptance, names: names
     ).trace
     let finalReport = result.check(symbols: symbols)
     guard target.isShown(by: finalReport), search.keptRules.areKept(in: finalReport) else { return nil }

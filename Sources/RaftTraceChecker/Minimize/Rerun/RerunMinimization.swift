@@ -34,6 +34,7 @@ struct RerunMinimization {
   var shape: RefutationShape?
   /// Whether the trace shows the messages that servers receive.
   var comparesMessages = true
+  var acceptance = Acceptance()
   /// How many more reductions may start from a run that violates more than the trace does.
   private var detoursLeft = 3
 
@@ -107,7 +108,7 @@ struct RerunMinimization {
         rules: hypothesis.rules, initialState: schedule.initialState,
         servers: Array(schedule.initialState.allServers), goesBack: schedule.refusalsHint),
       symbols: symbols, target: target, damage: damage, shape: shape, comparesMessages: comparesMessages,
-      keptRules: keptRules)
+      keptRules: keptRules, acceptance: acceptance)
   }
 
   /// The shortest run found under one hypothesis.

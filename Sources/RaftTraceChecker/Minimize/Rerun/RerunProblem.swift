@@ -16,6 +16,7 @@ struct RerunProblem: ReductionProblem {
   var comparesMessages = true
   /// What a run must not violate; nil for an intermediate search, whose result has to be checked again.
   var keptRules: KeptRules?
+  var acceptance = Acceptance()
   /// Counts the runs that showed the violation but failed `isFaithful`; copies share the count.
   let refusals = Refusals()
 
@@ -55,7 +56,7 @@ struct RerunProblem: ReductionProblem {
   }
 
   private func check(_ executed: [Rerun.Executed]) -> CheckedRun {
-    let trace = RerunTrace(executed, of: rerun, showing: shape, symbols: symbols)
+    let trace = RerunTrace(executed, of: rerun, showing: shape, symbols: symbols, accepting: acceptance)
     return CheckedRun(executed: executed, trace: trace, report: trace.trace.check(symbols: symbols))
   }
 

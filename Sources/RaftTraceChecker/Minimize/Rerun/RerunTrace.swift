@@ -12,7 +12,7 @@ struct RerunTrace {
   ///   - names: the servers' names and the order in which they start; by number if nil.
   init(
     _ executed: [Rerun.Executed], of rerun: Rerun, showing shape: RefutationShape?, symbols: TraceSymbols,
-    names: CanonicalNames? = nil
+    accepting acceptance: Acceptance, names: CanonicalNames? = nil
   ) {
     var writer = BehaviorTrace(of: rerun.rules.model, symbols: symbols, names: names?.byNumber)
     writer.showsVolatileState = shape?.needsVolatileState ?? false
@@ -22,6 +22,7 @@ struct RerunTrace {
       ends.append(writer.events.count)
     }
     trace = RecordedTrace(dialects: [BehaviorTrace.dialect])
+    trace.acceptance = acceptance
     trace.lines = writer.events.map { RecordedTrace.Line($0) }
   }
 

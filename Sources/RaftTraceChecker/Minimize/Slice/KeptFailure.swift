@@ -49,6 +49,12 @@ struct KeptFailure {
 
   var decisiveLines: [StepSupports.Line] { allStories.flatMap(\.decisiveLines) + chain }
 
+  /// The lines of the chain that show an entry's place in a log; a received request does so only with its reply.
+  var acceptingLines: [StepSupports.Line] {
+    let links = chainedFault?.chain.filter { if case .entryFollows = $0.statement { true } else { false } }
+    return links?.map { StepSupports.Line($0.server, at: $0.position) } ?? []
+  }
+
   var countsServers: Bool { stories.contains(where: \.countsServers) }
 
   var wrongLines: [StepSupports.Line] {

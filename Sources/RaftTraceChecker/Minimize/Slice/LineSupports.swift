@@ -5,7 +5,7 @@ import TraceFormat
 /// `StepSupports` gives the steps of other servers. If messages are recorded, a reaction also needs its message, a receipt its
 /// sending, and a decision the replies that it counts.
 final class LineSupports {
-  private struct Needs {
+  private struct Requirements {
     var steps: [Int] = []
     /// The support for a commit that a state or a request shows beside something else.
     ///
@@ -21,7 +21,7 @@ final class LineSupports {
   private let requests: [Int: Int]
   private let placesByPosition: [SourcePosition: [Int]]
   private let placesByOperation: [ClientRequest?: [Int]]
-  private var known: [Int: Needs] = [:]
+  private var known: [Int: Requirements] = [:]
 
   /// The most lines of a server between a message and its reaction.
   private static let handlerLengthMaximum = 256
@@ -71,20 +71,20 @@ final class LineSupports {
     steps.basis(of: StepSupports.Line(symbols.canonical(event(place).server), at: event(place).position))
   }
 
-  private func lookUp(_ place: Int) -> Needs {
+  private func lookUp(_ place: Int) -> Requirements {
     if let needs = known[place] { return needs }
-    let needs = event(place).summarizes == nil ? findNeeds(of: place) : Needs()
+    let needs = event(place).summarizes == nil ? findRequirements(of: place) : Requirements()
     known[place] = needs
     return needs
   }
 
-  private func findNeeds(of place: Int) -> Needs {
+  private func findRequirements(of place: Int) -> Requirements {
     let event = event(place)
     let sameLine = event.isUnseen ? [] : places(of: event.line)
     if event.kind.operation != nil {
-      return Needs(steps: sameLine + (placesByOperation[event.clientRequest] ?? []))
+      return Requirements(steps: sameLine + (placesByOperation[event.clientRequest] ?? []))
     }
-    guard event.isStep else { return Needs(steps: sameLine) }
+    guard event.isStep else { return Requirements(steps: sameLine) }
     var basis = basis(of: place)
     if basis.wonTerm == nil { basis.commit = basis.commit ?? unstatedCommit(at: place) }
     let replies = countedReplies(at: place, basis)
@@ -97,10 +97,10 @@ final class LineSupports {
     let dialect = trace.dialects[trace.lines[place].input]
     let needsEachSending = dialect.isComplete && dialect.isOrdered && dialect.showsMessages
     guard basis.commit != nil, event.kind.name != .committed, !needsEachSending else {
-      return Needs(steps: sameLine + messages + premises + quorum)
+      return Requirements(steps: sameLine + messages + premises + quorum)
     }
     let election = premises.filter { self.basis(of: $0).wonTerm != nil }
-    return Needs(steps: sameLine + messages + election, quorumInPassing: quorum)
+    return Requirements(steps: sameLine + messages + election, quorumInPassing: quorum)
   }
 
   /// The message to which a line reacts, and the changes since it arrived.

@@ -5,7 +5,7 @@ extension RecordedTrace {
   ///
   /// An unreadable line is kept if it lies between two kept lines of its input.
   func part(_ places: [Int]) -> RecordedTrace {
-    var result = RecordedTrace(dialects: dialects)
+    var result = emptied(dialects: dialects)
     result.lines = places.map { lines[$0] }
     for gap in gaps {
       let before = places.firstIndex { $0 >= gap.before } ?? places.count
@@ -26,7 +26,7 @@ extension RecordedTrace {
     where inputs.updateValue(line.input, forKey: line.event.position.file).isKnownToDiffer(from: line.input) {
       return nil
     }
-    var result = RecordedTrace(dialects: [SourceDialect(common: dialects)])
+    var result = emptied(dialects: [SourceDialect(common: dialects)])
     result.lines = lines.map { Line($0.event) }
     result.gaps = gaps.map { (before: $0.before, input: 0) }
     return result
@@ -63,7 +63,7 @@ extension RecordedTrace {
 
 extension SourceDialect {
   /// Whether a violation may rest on the absence of a line.
-  var rulesOutMissingLines: Bool { isComplete || isReadAsWritten || coverage == .whole }
+  var rulesOutMissingLines: Bool { needs.suggests(.everyChange) || coverage == .whole }
 }
 
 /// A dialect's claims that an event without a line did not happen.

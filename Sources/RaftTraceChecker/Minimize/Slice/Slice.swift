@@ -45,7 +45,10 @@ struct Slice {
     let operations = history?.run(report) { _ in true }?.result.lines.map(\.event.line) ?? []
     let origins = (failure.origins(supports.steps) + operations).flatMap(supports.places)
     storyPlaces = Set(decisive + origins)
-    let decisions = decisive + decisive.compactMap(supports.learnedCommit)
+    let replies = failure.acceptingLines.flatMap(supports.places).compactMap { place in
+      states.histories.lines(after: place).first { trace.lines[$0].event.answers(trace.lines[place].event) }
+    }
+    let decisions = decisive + replies + decisive.compactMap(supports.learnedCommit)
     places = supports.closure(of: storyPlaces.union(decisions + decisions.flatMap(supports.needs)))
     let naming = trace.lines.indices.filter { place in
       guard case .serverNamed(let name) = trace.lines[place].event.kind else { return false }
@@ -69,5 +72,15 @@ struct Slice {
       }
     }
     return isNear.indices.filter { isNear[$0] && !places.contains($0) }
+  }
+}
+
+extension TraceEvent {
+  /// Whether this line sends a reply of the kind, and to the server, that a received request asks for.
+  fileprivate func answers(_ other: TraceEvent) -> Bool {
+    guard case .messageSent(let reply) = kind, case .messageReceived(let request) = other.kind else {
+      return false
+    }
+    return reply.body.type == request.body.replyType && reply.destination == .known(request.source)
   }
 }

@@ -41,7 +41,8 @@ struct Summaries {
   private func carriesValues(to place: Int) -> Bool {
     let dialect = trace.dialects[trace.lines[place].input]
     let followsGap = trace.gaps.contains { $0.before <= place }
-    return !followsGap && (dialect.isComplete || dialect.isReadAsWritten && !dialect.showsMessages)
+    return !followsGap
+      && (dialect.isComplete || dialect.needs.suggests(.everyChange) && !dialect.showsMessages)
   }
 
   private func addCarriedValues(at place: Int, to summary: inout TraceEvent) {

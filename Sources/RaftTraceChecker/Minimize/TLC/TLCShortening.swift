@@ -92,12 +92,12 @@ package struct TLCShortening {
     guard var input = try? TraceInput(sources: [source], options: options, symbols: symbols) else {
       return nil
     }
-    let report = RecordedTrace.read(&input).whole.check(symbols: symbols)
-    guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep,
-      !step.onlyShowsFault, story.explainsFailure
+    let trace = RecordedTrace.read(&input).whole
+    guard let run = Counterexample(trace, report: trace.check(symbols: symbols), symbols: symbols),
+      !run.fault.finding.onlyShowsFault, run.fault.explainsFailure
     else { return nil }
-    let action = symbols.run.behaviors[story.group]?.states.first { $0.number == step.state }?.action
-    return [step.kind, action?.name ?? ""]
+    let action = run.behavior.states.first { $0.number == run.wrongState }?.action
+    return [run.fault.finding.name, action?.name ?? ""]
   }
 }
 

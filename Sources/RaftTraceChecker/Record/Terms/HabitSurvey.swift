@@ -18,14 +18,11 @@ struct HabitSurvey {
   /// One loss may be bad luck.
   private static let lossMinimum = 2
 
-  private var found: Habits
+  private var found = Habits()
   private var losses: [Habit: Losses] = [:]
   // These two are about the current group.
   private var elections: [Term: (leader: ServerID, line: SourcePosition)] = [:]
   private var candidacies: Set<Candidacy> = []
-
-  /// - Parameter known: what the readers have found.
-  init(after known: Habits) { found = known }
 
   var habits: Habits {
     var all = found
@@ -97,9 +94,9 @@ struct HabitSurvey {
     let state = history.states[index]
     if state.deed == .starts { found.ruleOut(.restartsWithoutMark, by: state.position) }
     // The servers of an earlier test may still print among guessed records.
-    guard kinds.hasOnlyStates, !kinds.isGuess, let before = history.stateBeforeRestart(shownAt: index),
-      !history.mayBeLatePrint(at: index)
-    else { return }
+    guard kinds.statesShow(.standing), kinds.needs.grants(.wording) else { return }
+    guard let before = history.stateBeforeRestart(shownAt: index) else { return }
+    guard !history.mayBeLatePrint(at: index) else { return }
     if before.commitIndex > .zero, state.showsCommit {
       if state.commitIndex == .zero { found.ruleOut(.keepsCommitInRestart, by: state.position) }
       let isMarked = state.deed == .starts || history.states[index - 1].deed == .starts

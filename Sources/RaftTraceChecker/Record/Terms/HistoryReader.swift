@@ -2,24 +2,51 @@ import SafetyRules
 
 /// Turns the events of one server into its history, whether they are changes, states or messages.
 struct HistoryReader {
+  /// What earlier lines have shown, beyond the latest state.
+  private struct Memory {
+    /// A vote that states still show although its term has ended.
+    var leftoverVote: ServerID?
+    /// The latest value of the vote's field, in any term.
+    var latestVote: ServerID?
+    /// The latest indices that lines have shown since the last marked start.
+    var shownCommit = LogIndex.zero
+    var shownApplied: Cited<LogIndex>?
+    /// The latest term in which the server is shown to lead.
+    var ledTerm = Term.zero
+    var acknowledged = LogPosition.zero
+    var logs = LogReader()
+    /// Whether a restart may have lowered the term.
+    var mayHaveLostTerm = false
+    var isStopped = false
+    var mayBeAssumedStart = false
+  }
+
   var history: RecordedHistory
-  /// A vote that states still show although its term has ended.
-  private var leftoverVote: ServerID?
-  /// The latest value of the vote's field, in any term.
-  private var latestVote: ServerID?
-  /// The latest indices that lines have shown since the last marked start.
-  private var shownCommit = LogIndex.zero
-  private var shownApplied: Cited<LogIndex>?
-  /// The latest term in which the server is shown to lead.
-  private var ledTerm = Term.zero
-  private var acknowledged = LogPosition.zero
-  private var logs = LogReader()
-  /// Whether a restart may have lowered the term.
-  private var mayHaveLostTerm = false
-  private var isStopped = false
-  private var mayBeAssumedStart = false
+  /// Whether one of the lines is a state, a start or an end.
+  private(set) var hasStateLine = false
+  private var memory = Memory()
+  /// The memory after the latest state, once lines of other kinds have followed it.
+  private var memoryBeforeStep: Indirect<Memory>?
+  /// The states of those lines, if the line that is being read stands for them.
+  private var joinedParts: [RecordedState] = []
 
   init(of server: ServerID) { history = RecordedHistory(of: server) }
+
+  /// Notes that the next lines may be parts of a step whose state follows.
+  mutating func beginStep() { memoryBeforeStep = Indirect(wrappedValue: memory) }
+
+  /// Notes that the next line is a state.
+  ///
+  /// - Parameter joins: whether it stands for the lines since the last state, so that it is read as if they were not there.
+  mutating func endStep(joining joins: Bool) {
+    hasStateLine = true
+    guard let earlier = memoryBeforeStep.take() else { return }
+    guard joins, !history.partsOfStep.contains(where: \.saysMoreThanState) else {
+      return history.keepPartsOfStep()
+    }
+    memory = earlier.wrappedValue
+    joinedParts = history.removePartsOfStep()
+  }
 
   /// Takes in a restart that the state on the same line suggests.
   mutating func read(possibleStart start: TraceEvent, _ context: EventContext) {
@@ -27,7 +54,7 @@ struct HistoryReader {
     state.begin(at: start.position)
     beginProcess(&state)
     state.deed = .mayStart
-    logs.follow(start, context, showsLog: true, &state)
+    memory.logs.follow(start, context, showsLog: true, &state)
     history.add(state)
   }
 
@@ -40,16 +67,16 @@ struct HistoryReader {
     }
     var state = history.states.last ?? RecordedState(position: event.position)
     // A reader puts an assumed start on the line that made it assume one.
-    if mayBeAssumedStart, state.position == event.position { history.markStartAsAssumed() }
-    mayBeAssumedStart = false
+    if memory.mayBeAssumedStart, state.position == event.position { history.markStartAsAssumed() }
+    memory.mayBeAssumedStart = false
     state.begin(at: event.position)
-    state.isState = context.map { event.isState(in: $0.dialect, $0.symbols) } == true
+    state.isState = context.map { event.isState(in: $0.dialect) } == true
     if event.isStart { restart(&state, event) }
     if event.summarizes != nil { resume(&state) }
     let showsEarlierState = event.observation.moment == .before && !event.isStart
     if showsEarlierState {
       observe(event, &state)
-      logs.observe(event, nil, &state)
+      memory.logs.observe(event, nil, &state)
       keep(&state)
       state.begin(at: event.position)
       state.followsOwnState = true
@@ -59,13 +86,18 @@ struct HistoryReader {
     apply(event, context, &state)
     if !showsEarlierState { observe(event, &state) }
     followIndices(event, &state)
-    logs.follow(event, context, showsLog: !showsEarlierState, &state)
+    memory.logs.follow(event, context, showsLog: !showsEarlierState, &state)
     keep(&state)
   }
 
   private mutating func keep(_ state: inout RecordedState) {
-    if state.leads { ledTerm = state.term }
+    if state.leads { memory.ledTerm = state.term }
     if state.log.reach > .zero { state.mayHideSnapshot = false }
+    state.isPartOfStep = memoryBeforeStep != nil
+    if !joinedParts.isEmpty {
+      state.inherit(from: joinedParts, after: history.states.last)
+      joinedParts = []
+    }
     if repeatsLatest(state) { return history.confirm(by: state) }
     history.add(state)
   }
@@ -87,8 +119,8 @@ struct HistoryReader {
     let showsNothing = event.observation.isEmpty
     state.deed = event.isUnseen && showsNothing ? .skips : .starts
     if state.deed == .skips { state.configuration = nil }
-    mayBeAssumedStart = state.deed == .starts && showsNothing && !isStopped
-    latestVote = leftoverVote
+    memory.mayBeAssumedStart = state.deed == .starts && showsNothing && !memory.isStopped
+    memory.latestVote = memory.leftoverVote
     forgetIndices()
     beginProcess(&state)
   }
@@ -98,9 +130,9 @@ struct HistoryReader {
     state.show(vote: .unknown)
     state.commitIndex = .zero
     state.showsCommit = false
-    mayHaveLostTerm = true
-    isStopped = false
-    acknowledged = .zero
+    memory.mayHaveLostTerm = true
+    memory.isStopped = false
+    memory.acknowledged = .zero
   }
 
   /// Only a bound on the term outlasts the steps that a summary stands for.
@@ -108,15 +140,15 @@ struct HistoryReader {
     state = RecordedState(position: state.position, lastRank: state.rank, term: state.term)
     state.isSummary = true
     state.followsDropped = true
-    isStopped = false
-    latestVote = leftoverVote
+    memory.isStopped = false
+    memory.latestVote = memory.leftoverVote
     forgetIndices()
   }
 
   private mutating func enter(_ term: Term, _ state: inout RecordedState) {
-    mayHaveLostTerm = false
+    memory.mayHaveLostTerm = false
     guard term != state.term else { return }
-    leftoverVote = latestVote
+    memory.leftoverVote = memory.latestVote
     state.term = term
     state.role = nil
     state.mayPreVote = false
@@ -129,7 +161,7 @@ struct HistoryReader {
   @discardableResult
   private mutating func reach(_ term: Term?, by event: TraceEvent, _ state: inout RecordedState) -> Bool {
     guard let term else { return false }
-    if event.termAfter == nil, term > state.term || mayHaveLostTerm { enter(term, &state) }
+    if event.termAfter == nil, term > state.term || memory.mayHaveLostTerm { enter(term, &state) }
     return term == state.term
   }
 
@@ -155,13 +187,16 @@ struct HistoryReader {
     // A candidate has voted for itself, even if the field is empty.
     let hasShownOwnVote = state.votedFor == event.server
     if state.isState, state.seeksOffice, vote == nil, !hasShownOwnVote {
-      leftoverVote = nil
-      return latestVote = nil
+      memory.leftoverVote = nil
+      return memory.latestVote = nil
     }
     let isOwn = vote == event.server && state.seeksOffice
     // A vote that a restart loads binds its server in the term that is loaded with it.
-    let isOfThisTerm = vote != leftoverVote || isOwn || state.isSummary || event.isStart
+    let isOfThisTerm = vote != memory.leftoverVote || isOwn || state.isSummary || event.isStart
     if vote == nil || isOfThisTerm { return cast(vote, &state) }
+    if state.isState, state.role == .candidate, history.firstOldVoteOfCandidate == nil {
+      history.firstOldVoteOfCandidate = event.position
+    }
     guard showsField else { return }
     if state.statesTerm {
       state.show(vote: .known(vote))
@@ -178,7 +213,7 @@ struct HistoryReader {
   private func doubtCampaign(_ vote: Observed<ServerID?>, _ state: inout RecordedState) {
     let isOwn = vote == .known(history.server)
     guard let before = history.states.last, before.term == state.term else {
-      let isForOther = !isOwn && (vote.value ?? nil) != nil && vote != .known(leftoverVote)
+      let isForOther = !isOwn && (vote.value ?? nil) != nil && vote != .known(memory.leftoverVote)
       state.mayPreVote = !isOwn || state.term == .zero
       if isForOther || state.term == .zero { state.role = nil }
       return
@@ -187,7 +222,7 @@ struct HistoryReader {
     guard before.role != .candidate, hadOtherRole else {
       return state.mayPreVote = before.mayPreVote && !isOwn
     }
-    let castsOwnVote = isOwn && (latestVote != history.server || before.deed == .votes)
+    let castsOwnVote = isOwn && (memory.latestVote != history.server || before.deed == .votes)
     guard !castsOwnVote || state.term == .zero else { return }
     state.mayPreVote = true
     state.role = nil
@@ -195,31 +230,33 @@ struct HistoryReader {
 
   private mutating func cast(_ vote: ServerID?, _ state: inout RecordedState) {
     state.show(vote: .known(vote))
-    leftoverVote = nil
-    latestVote = vote
+    memory.leftoverVote = nil
+    memory.latestVote = vote
   }
 
   /// Notes a state whose commit index or applied index is below the one that was shown last.
   private mutating func followIndices(_ event: TraceEvent, _ state: inout RecordedState) {
     if let commit = event.shownCommit {
-      state.lowersCommit = state.isState && commit < shownCommit
-      shownCommit = commit
+      state.lowersCommit = state.isState && commit < memory.shownCommit
+      memory.shownCommit = commit
     }
-    guard let applied = event.observation.lastApplied.value, applied != shownApplied?.value else { return }
-    if state.isState, let earlier = shownApplied, applied < earlier.value, !state.lowersCommit {
+    guard let applied = event.observation.lastApplied.value, applied != memory.shownApplied?.value else {
+      return
+    }
+    if state.isState, let earlier = memory.shownApplied, applied < earlier.value, !state.lowersCommit {
       state.lowersApplied = history.add(.init(earlier: earlier, index: applied), at: event.position)
     }
-    shownApplied = Cited(applied, by: event)
+    memory.shownApplied = Cited(applied, by: event)
   }
 
   private mutating func forgetIndices() {
-    shownCommit = .zero
-    shownApplied = nil
+    memory.shownCommit = .zero
+    memory.shownApplied = nil
   }
 
   private mutating func apply(_ event: TraceEvent, _ context: EventContext?, _ state: inout RecordedState) {
     switch event.kind {
-    case .stop, .crash: isStopped = true
+    case .stop, .crash: memory.isStopped = true
     case .roleChanged(let role):
       if role == .leader { state.deed = .wins }
       if role == .leader, event.candidateTerm != nil { state.isTermExact = true }
@@ -273,7 +310,7 @@ struct HistoryReader {
       state.role = .candidate
       state.quoted = body.lastLog.value
     } else if request.body.type == .appendEntriesRequest, reach(request.term.value, by: event, &state) {
-      guard event.shownRole == nil, state.leads || ledTerm != state.term else { return }
+      guard event.shownRole == nil, state.leads || memory.ledTerm != state.term else { return }
       state.deed = .sendsAsLeader
       state.assume(.leader)
       if let index = request.body.commit, index > state.commitIndex { state.commitIndex = index }
@@ -301,8 +338,8 @@ struct HistoryReader {
       return
     }
     let promise = LogPosition(term: term, index: index)
-    guard term != acknowledged.term || promise > acknowledged else { return }
-    acknowledged = promise
+    guard term != memory.acknowledged.term || promise > memory.acknowledged else { return }
+    memory.acknowledged = promise
     if isCurrent, state.log.end ?? .zero >= index, state.logBasis != .inferred { return }
     state.deed = .sendsAcknowledgement
     state.quoted = promise
@@ -318,43 +355,5 @@ struct HistoryReader {
     guard index != nil || reply.body.type == .requestVoteResponse else { return }
     history.add(
       .init(term: reply.term.value ?? ownTerm, supporter: reply.source, receiver: event.server, index: index))
-  }
-}
-
-extension RecordedState {
-  /// Keeps the values, and drops what belongs to the previous line.
-  fileprivate mutating func begin(at line: SourcePosition) {
-    position = line
-    lastRank = line.rank
-    deed = .shows
-    quoted = nil
-    statesTerm = false
-    isTermExact = false
-    statesConfiguration = false
-    followsDropped = false
-    isSummary = false
-    isPinned = false
-    isEvidence = false
-    announcedRank = .max
-    followsOwnState = false
-    isState = false
-    lowersCommit = false
-    lowersApplied = false
-  }
-
-  fileprivate mutating func show(vote new: Observed<ServerID?>) {
-    vote = new
-    mayBeLeftover = false
-  }
-
-  fileprivate mutating func assume(_ new: Role?) {
-    if new != role, deed != .commits { showsCommit = false }
-    role = new
-    mayPreVote = false
-  }
-
-  fileprivate mutating func commit(_ index: LogIndex) {
-    commitIndex = index
-    showsCommit = true
   }
 }

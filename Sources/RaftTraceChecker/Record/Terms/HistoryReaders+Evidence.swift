@@ -13,14 +13,16 @@ extension SlotArray<HistoryReader> {
 
   /// - Parameter slots: those of the event's group.
   mutating func markEvidence(
-    for event: TraceEvent, _ context: EventContext, among slots: [Int], showsTimeOfSupport: Bool
+    for event: TraceEvent, _ context: EventContext, among slots: [Int], showsTimeOfSupport: Bool,
+    _ recording: Recording
   ) {
     guard !context.dialect.showsMessages else { return }
     if let lost = self[context.slot].history.lostIndex(at: event.position) {
       for slot in slots { self[slot].history.markArrivals(at: lost) }
     }
     guard let commit = self[context.slot].history.commit(at: event.position) else { return }
-    let voters = commit.leads ? voters(of: commit, in: event.group, among: slots, context.symbols) : nil
+    let declared = recording.configurations[event.group]
+    let voters = commit.leads ? voters(of: commit, declared: declared, among: slots, context.symbols) : nil
     guard !isSupported(commit, by: voters, among: slots) else { return }
     for slot in slots { self[slot].history.pin(awaiting: commit.commitIndex) }
     guard showsTimeOfSupport, isDenied(commit, by: voters, among: slots) else { return }
@@ -28,11 +30,11 @@ extension SlotArray<HistoryReader> {
   }
 
   private func voters(
-    of commit: RecordedState, in group: GroupID, among slots: [Int], _ symbols: TraceSymbols
+    of commit: RecordedState, declared: ConfigurationID?, among slots: [Int], _ symbols: TraceSymbols
   )
     -> Voters
   {
-    if let known = commit.configuration ?? symbols.run.declaredConfigurations[group] {
+    if let known = commit.configuration ?? declared {
       return .configurations([symbols[known]])
     }
     let shown = servers(among: slots) { $0.role != .learner }
@@ -69,6 +71,6 @@ extension SlotArray<HistoryReader> {
 extension RecordedKinds {
   /// Whether the order of lines can prove that a commit came before its support.
   var showsTimeOfSupport: Bool {
-    isOrdered && isComplete && !hasAcknowledgements && (hasOnlyStates || hasAppendLines)
+    isOrdered && isComplete && (statesShow(.log) || hasAppendLines && !hasAcknowledgements)
   }
 }

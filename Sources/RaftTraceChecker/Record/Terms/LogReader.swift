@@ -6,6 +6,7 @@ struct LogReader {
   private var outrunsCarriedLog = false
   private var hasSnapshot = false
   private var hasCommitted = false
+  private var snapshotIndex = LogIndex.zero
 
   /// - Parameter showsLog: whether the event's observation is that of the resulting state.
   mutating func follow(
@@ -14,6 +15,9 @@ struct LogReader {
     if event.name == .snapshotTaken { hasSnapshot = true }
     if state.deed == .installs { hasSnapshot = true }
     if state.commitIndex > .zero { hasCommitted = true }
+    let shownSnapshot = event.observation.snapshotIndex.value ?? snapshotIndex
+    state.movesSnapshot = shownSnapshot != snapshotIndex
+    snapshotIndex = shownSnapshot
     if showsLog, observe(event, context, &state) { return }
     if state.deed == .appends { outrunsCarriedLog = false }
     if let index = event.configurationIndex, index > state.log.reach {

@@ -41,6 +41,8 @@ struct RecordedHistory: Sendable {
   private(set) var lateRequests: [SourcePosition: Witness] = [:]
   /// The first ones, by their lines; a state for each applied entry would crowd out the others.
   private(set) var appliedFalls: [SourcePosition: AppliedFall] = [:]
+  /// The first line that shows a candidate with the vote that it gave to another server in an earlier term.
+  var firstOldVoteOfCandidate: SourcePosition?
   /// Whether lines are missing, or open steps were dropped.
   private(set) var hasGap = false
   /// The first open step that was dropped.
@@ -63,7 +65,7 @@ struct RecordedHistory: Sendable {
     if state.deed == .skips { hasGap = true }
     if state.mayBeLeftover || state.mayPreVote { hasAmbiguousStates = true }
     // A server that loses its term again and again would otherwise add states without limit.
-    if !states.isEmpty, state.term > states[termStart].term {
+    if termStart < states.count, state.term > states[termStart].term {
       endTerm()
     } else if states.count - termStart >= termLimit {
       thin(keepingLast: Self.recentLength)
@@ -81,13 +83,18 @@ struct RecordedHistory: Sendable {
     // A line adds at most two states.
     let count = states.count + 1
     if count - termStart >= termLimit { return true }
-    return count > Self.shortLength && term.isKnownAbove(states[termStart].term)
+    return count > Self.shortLength && termStart < states.count && term.isKnownAbove(states[termStart].term)
   }
 
   /// Where the log and the commit index end, by the last state in or before a term.
   func ends(upTo term: Term) -> [LogIndex] {
     let place = states.partitioningIndex { $0.term > term } - 1
     return place < 0 ? [] : [states[place].log.reach, states[place].commitIndex]
+  }
+
+  /// Whether the latest line has changed the state.
+  func hasStep(at line: SourcePosition) -> Bool {
+    states.count > 1 && states[states.count - 1].position == line
   }
 
   /// The latest state, if a line has raised the commit index to it.
@@ -111,6 +118,24 @@ struct RecordedHistory: Sendable {
   mutating func date(stateAt line: SourcePosition, from rank: UInt64) {
     guard let last = states.indices.last, states[last].position == line else { return }
     states[last].announcedRank = rank
+  }
+
+  /// The latest states, as far as the next one may stand for them.
+  var partsOfStep: ArraySlice<RecordedState> {
+    states[(states.lastIndex { !$0.isPartOfStep }.map { $0 + 1 } ?? 0)...]
+  }
+
+  /// Makes them steps of their own.
+  mutating func keepPartsOfStep() {
+    for place in partsOfStep.indices { states[place].isPartOfStep = false }
+  }
+
+  /// Removes them, before the state that stands for them is added.
+  mutating func removePartsOfStep() -> [RecordedState] {
+    let parts = Array(partsOfStep)
+    states.removeLast(parts.count)
+    termStart = min(termStart, states.count)
+    return parts
   }
 
   /// Notes a line that changes nothing.

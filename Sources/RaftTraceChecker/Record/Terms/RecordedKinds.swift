@@ -7,9 +7,7 @@ struct RecordedKinds: Sendable {
   // MARK: - What every input declares
 
   private(set) var isOrdered = true
-  private(set) var isReadAsWritten = true
-  /// Whether each restart has a line of its own, and no state is shown late.
-  private(set) var marksRestarts = true
+  private var declared = SourceNeeds.unlimited
   private var declaresEveryEvent = true
   private(set) var declaresEveryLine = true
 
@@ -18,15 +16,21 @@ struct RecordedKinds: Sendable {
   private(set) var declaresMessages = false
   private(set) var summarizesAppends = false
   private(set) var divergences: DivergenceSet = []
-  /// Whether a program's author has not chosen the lines to record its steps, as in a server's log.
-  private(set) var isIncidental = false
-  private(set) var isGuess = false
-  private(set) var isFromPrints = false
 
   // MARK: - The kinds of lines
 
-  /// Whether no line records an action other than a start or an end; `StateLines` keeps the states of other groups apart.
-  private(set) var hasOnlyStates = true
+  /// Whether a line is neither a state, a start nor an end.
+  private(set) var hasOtherLines = false
+  /// The variables that states show, those that other lines change, and those that change twice between two states.
+  private(set) var stated: StateVariables = []
+  private var changedByOthers: StateVariables = []
+  private var changedTwice: StateVariables = []
+  /// Whether the lines show in another way that steps have no state.
+  var lacksStates = false
+  /// The first line of several steps that a server takes after its last state; the states say nothing about what follows.
+  var endOfStates: SourcePosition?
+  /// The first state that shows no log.
+  private(set) var firstStateWithoutLog: SourcePosition?
   /// Whether a state, and no action, shows a campaign or a leadership.
   private var showsOfficeInState = false
   private(set) var hasRoleLines = false
@@ -42,10 +46,6 @@ struct RecordedKinds: Sendable {
   private(set) var hasConfigurationLines = false
   /// Those that no recorded state need have, such as the ones in snapshots.
   var otherConfigurations: Set<ConfigurationID> = []
-  /// Whether a line that is left out of the record shows a configuration before the first election.
-  var hasInitialConfigurationLine = false
-  /// Whether such a line lists all servers only later, so that one of them may have been added.
-  var mayHaveAddedVoter = false
 
   // MARK: - What is missing
 
@@ -62,17 +62,42 @@ struct RecordedKinds: Sendable {
 
   // MARK: - Questions
 
-  /// Whether each step of a recorded kind has a line; `isComplete` does not say that states are printed after each step.
-  var isComplete: Bool { hasOnlyStates ? declaresEveryLine : declaresEveryEvent }
+  /// Whether a state may follow each step; one that does stands for the lines of other kinds before it.
+  var mayStateEachStep: Bool {
+    guard hasOtherLines else { return true }
+    // The replay judges a trace of every message, and a server's log has no state for most steps.
+    if lacksStates || declaresMessages || declared.denies(.regularLines) { return false }
+    // A model's actions are derived from its states, and say all that those do.
+    if declared.grants(.wholeStates) { return false }
+    return !isCompleteInActions && changedTwice.isDisjoint(with: stated)
+  }
+
+  /// Whether the states show each change of some variables, as far as the other lines tell.
+  func statesShow(_ variables: StateVariables) -> Bool {
+    guard hasOtherLines else { return true }
+    let changed = changedByOthers.intersection(variables.union(.standing))
+    return mayStateEachStep && stated.isSuperset(of: changed.union(.term))
+  }
+
+  /// Whether actions are declared to have lines, and states are not.
+  private var isCompleteInActions: Bool {
+    let hasActionLines = hasRoleLines || hasVoteLines || hasReplies || !changedByOthers.isEmpty
+    return declaresEveryEvent && !declaresEveryLine && hasActionLines
+  }
+
+  /// Whether each step of a recorded kind has a line; a source's `isComplete` does not say that a state follows each step.
+  var isComplete: Bool { statesShow(.standing) ? declaresEveryLine : declaresEveryEvent }
 
   /// Whether no server's lines end early; `isComplete` alone speaks only of the time between two of them.
   var hasLastLines: Bool { isComplete && (isOrdered || declaresEveryLine) }
 
-  /// Whether the trace says that lines may be missing.
-  var deniesCompleteness: Bool {
-    if declaresEveryEvent || isComplete { return false }
-    // These inputs say nothing either way.
-    return !isReadAsWritten && !isFromPrints
+  /// The weakest answer of the inputs to each need, with what the kinds of lines add.
+  var needs: SourceNeeds {
+    var needs = declared
+    if isComplete { needs[.everyStep] = .granted }
+    // A state is not about one kind of step, so no kind lacks its lines.
+    if statesShow(.standing), needs[.regularLines] == .open { needs[.regularLines] = .suggested }
+    return needs
   }
 
   func mayOmitEntries(of server: ServerID, at line: SourcePosition) -> Bool {
@@ -82,15 +107,17 @@ struct RecordedKinds: Sendable {
 
   var hasReplies: Bool { hasVoteReplies || hasAcknowledgements || declaresMessages }
 
-  /// Whether the absence of a line is a reason to suspect a step.
-  var isDeliberate: Bool { !isIncidental && !hasPrintedSteps }
-
-  /// Whether a program prints its steps, so that its lines can contradict a step, although their absence says nothing.
-  var hasPrintedSteps: Bool { !isIncidental && isFromPrints && !hasOnlyStates }
-
-  /// Whether a line among states is one of them, which lists the change of its log in place of the whole log.
-  func continuesStates(_ event: TraceEvent, _ context: EventContext) -> Bool {
-    hasOnlyStates && showsOfficeInState && event.isState(in: context.dialect, context.symbols)
+  /// Whether a line is a start, an end or a state, whichever action it names besides.
+  func isStateLine(_ event: TraceEvent, _ context: EventContext) -> Bool {
+    switch event.name {
+    case .observed, .start, .stop, .crash: return true
+    case .entriesAppended, .logTruncated:
+      // A line among states may list the change of its log in place of the whole log.
+      let isAmongStates = showsOfficeInState && statesShow([.role, .log])
+      return isAmongStates && event.isState(in: context.dialect) || event.statesAllVariables
+    case .roleChanged, .voteGranted, .committed: return event.statesAllVariables
+    default: return false
+    }
   }
 
   /// Whether a server may drop entries that no leader has asked it to.
@@ -107,20 +134,22 @@ struct RecordedKinds: Sendable {
 
   mutating func note(_ dialect: SourceDialect) {
     if !dialect.isOrdered { isOrdered = false }
-    if !dialect.isReadAsWritten { isReadAsWritten = false }
-    if !dialect.marksRestarts { marksRestarts = false }
+    declared.limit(to: dialect.needs)
     if !dialect.isComplete { declaresEveryEvent = false }
     if dialect.coverage != .whole { declaresEveryLine = false }
 
     if dialect.showsMessages { declaresMessages = true }
     if dialect.summarizesAppends { summarizesAppends = true }
-    if dialect.mixesClusters || dialect.reusesIdentities { isIncidental = true }
-    if dialect.isFromPrints { isFromPrints = true }
-    if dialect.isGuess { isGuess = true }
     divergences.formUnion(dialect.divergences)
   }
 
-  /// - Parameter isState: whether the line counts as a state, whatever it says of its log.
+  /// Takes in what a line that is no state has changed.
+  mutating func note(changed: StateVariables) { changedByOthers.formUnion(changed) }
+
+  /// Takes in what has changed twice before a server's next state.
+  mutating func note(changedTwice variables: StateVariables) { changedTwice.formUnion(variables) }
+
+  /// - Parameter isState: whether the line counts as a state.
   mutating func note(_ event: TraceEvent, isState: Bool = false) {
     // A gap arrives as a start that no line shows.
     if event.isUnseen, event.isStart, event.observation.isEmpty {
@@ -129,14 +158,13 @@ struct RecordedKinds: Sendable {
     }
     latestRank = event.position.rank
     // A start that shares its line with a state was only assumed.
-    if bareStart == event.position { marksRestarts = false }
+    if bareStart == event.position { declared[.everyRestart] = .open }
     bareStart = event.isStart && event.observation.isEmpty ? event.position : nil
     if event.observation.configuration.isKnown, !event.isStart { hasConfigurationLines = true }
+    let continuesStates = showsOfficeInState && event.listsChangeOfLog
     switch event.kind {
     case .start, .stop, .crash, .serverNamed: return
-    case .observed:
-      if event.shownRole?.isActive == true { showsOfficeInState = true }
-      return
+    case .observed: return noteState(event)
     case .voteDecided(let vote):
       guard vote.isGranted, !vote.isPreVote else { break }
       if vote.candidate == event.server { hasOwnVoteLines = true } else { hasVoteLines = true }
@@ -152,6 +180,14 @@ struct RecordedKinds: Sendable {
       if case .appendEntriesResponse = message.body { hasAcknowledgements = true }
     default: break
     }
-    if !isState { hasOnlyStates = false }
+    if !isState || !continuesStates { hasOtherLines = true }
+    if isState { noteState(event) }
+  }
+
+  private mutating func noteState(_ event: TraceEvent) {
+    if event.shownRole?.isActive == true { showsOfficeInState = true }
+    let variables = StateVariables(statedBy: event)
+    stated.formUnion(variables)
+    if firstStateWithoutLog == nil, !variables.contains(.log) { firstStateWithoutLog = event.position }
   }
 }

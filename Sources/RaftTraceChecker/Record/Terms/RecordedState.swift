@@ -68,6 +68,8 @@ struct RecordedState: Sendable {
   var lowersCommit = false
   /// The same for the applied index, which `RecordedHistory.appliedFalls` has.
   var lowersApplied = false
+  /// Whether its line is an action or a message, for which the server's next state may stand.
+  var isPartOfStep = false
   /// Whether states before this one were dropped.
   var followsDropped = false
   /// Whether its line stands for steps that have no states, such as those that `minimize` has removed, so that it is no step.
@@ -82,6 +84,8 @@ struct RecordedState: Sendable {
   var followsOwnState = false
   /// Whether the log is shown as empty by a server that may have compacted it.
   var mayHideSnapshot = false
+  /// Whether the line shows another snapshot than the server's line before it.
+  var movesSnapshot = false
   var configuration: ConfigurationID?
 
   /// Orders the lines of one file.

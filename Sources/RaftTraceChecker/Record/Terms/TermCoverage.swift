@@ -9,6 +9,8 @@ struct TermCoverage: Sendable {
   private(set) var followersAppend = false
   private(set) var hidesTermOfElection = false
   private(set) var clearsVotesInTerm = false
+  /// Whether a follower clears a vote that it gave to another server, which it may also do in the step that gives it.
+  private(set) var clearsGivenVotes = false
   /// Whether a server takes office in a term whose campaign has no line, as in states that are printed from time to time.
   private(set) var skipsCampaigns = false
   /// The first term that begins after each server's first line.
@@ -53,7 +55,7 @@ struct TermCoverage: Sendable {
         guard let before else { continue }
         if state.term < before.term { historiesWithFalls.insert(number) }
         guard !state.isSummary else { continue }
-        note(state, after: before)
+        note(state, after: before, of: history.server)
       }
     }
   }
@@ -67,7 +69,7 @@ struct TermCoverage: Sendable {
     firstWholeTerm = max(firstWholeTerm, isNew ? .zero : term)
   }
 
-  private mutating func note(_ state: RecordedState, after before: RecordedState) {
+  private mutating func note(_ state: RecordedState, after before: RecordedState, of server: ServerID) {
     if state.leads, state.commitIndex > before.commitIndex {
       showsLeadersCommits = true
       let commitsNewEntry = state.commitIndex > before.log.reach
@@ -76,7 +78,11 @@ struct TermCoverage: Sendable {
     }
     if before.leads, state.role == .follower { showsStepDown = true }
     let losesVote = before.votedFor != nil && (state.hidesVote || state.vote == .known(nil))
-    if state.term == before.term, losesVote, !state.isRestart { clearsVotesInTerm = true }
+    if state.term == before.term, losesVote, !state.isRestart {
+      clearsVotesInTerm = true
+      let wasGiven = before.votedFor != server && !before.mayBeLeftover && !before.isRestart
+      if wasGiven, state.vote == .known(nil), state.role == .follower { clearsGivenVotes = true }
+    }
     guard state.term > before.term, !state.isRestart else { return }
     if state.leads, !before.leads { skipsCampaigns = true }
     if before.leads, state.role != .follower { hidesStepDown = true }

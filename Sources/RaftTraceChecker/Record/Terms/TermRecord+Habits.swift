@@ -17,8 +17,22 @@ extension TermRecord {
   /// Whether neither a declaration nor a line speaks against a restart that has no line.
   var mayHideRestarts: Bool {
     // The servers of an earlier test may still print among guessed records.
-    let isRuledOut = habits.isRuledOut(.restartsWithoutMark) && !kinds.isGuess
-    return !kinds.marksRestarts && !isRuledOut
+    let isRuledOut = habits.isRuledOut(.restartsWithoutMark) && kinds.needs.grants(.wording)
+    return !kinds.needs.grants(.everyRestart) && !isRuledOut
+  }
+
+  /// The lines with a lower term that may be earlier states which were printed late, so that they suggest no restart.
+  var lateLines: Set<SourcePosition> {
+    guard !kinds.needs.grants(.ownOrder), !kinds.isComplete else { return [] }
+    var lines: Set<SourcePosition> = []
+    for history in histories {
+      for (index, state) in history.states.enumerated().dropFirst() where state.isState {
+        guard history.states[index - 1].deed == .mayStart else { continue }
+        let losesTerm = (history.stateBeforeRestart(shownAt: index)?.term).isKnownAbove(state.term)
+        if losesTerm, history.mayBeLatePrint(at: index) { lines.insert(state.position) }
+      }
+    }
+    return lines
   }
 
   /// The fewest lines between the creation of an entry and a server's copy of it; nil if no copy follows its entry.

@@ -44,6 +44,8 @@ struct TermRecord: Sendable {
   let kinds: RecordedKinds
   /// By history.
   private let peaks: [HistoryPeaks]
+  /// For each history whose term falls, the highest term up to each of its states.
+  private var highestTerms: [Int: [Term]] = [:]
   /// By term, and then by server.
   private var stays: [Stay] = []
   /// By term.
@@ -52,14 +54,16 @@ struct TermRecord: Sendable {
   private var historiesByServer: [ServerID: [Int]] = [:]
   private(set) var coverage = TermCoverage()
   private(set) var habits = Habits()
+  let recording: Recording
 
   /// - Parameter known: the habits of the whole run.
   init(
     of group: GroupID, _ histories: [RecordedHistory], _ kinds: RecordedKinds,
-    habits known: Habits = Habits(),
+    habits known: Habits = Habits(), recording: Recording = Recording(),
     configuration: (ConfigurationID) -> Configuration?
   ) {
     self.group = group
+    self.recording = recording
     var histories = histories
     var leaders: [Term: Set<ServerID>] = [:]
     for history in histories {
@@ -93,6 +97,7 @@ struct TermRecord: Sendable {
     stays.sort { ($0.term, $0.server) < ($1.term, $1.server) }
     offices = stays.compactMap(office)
     coverage = TermCoverage(self)
+    for number in coverage.historiesWithFalls { highestTerms[number] = histories[number].highestTerms }
     habits = habits(adding: known)
   }
 
@@ -144,9 +149,12 @@ struct TermRecord: Sendable {
     }.last
   }
 
-  /// The last state of a history before it enters a term or a later one.
+  /// The last state of a history before it first enters a term or a later one.
   func lastPlace(inHistory history: Int, before term: Term) -> Place? {
-    Place(history: history, index: histories[history].states.partitioningIndex { $0.term >= term }).previous
+    let first =
+      highestTerms[history]?.partitioningIndex { $0 >= term }
+      ?? histories[history].states.partitioningIndex { $0.term >= term }
+    return Place(history: history, index: first).previous
   }
 
   func offices(in terms: ClosedRange<Term>) -> ArraySlice<Office> {
@@ -217,6 +225,16 @@ struct TermRecord: Sendable {
       if state.leads, isClearer || state.log.reach > longest.log.reach { office.longestLog = place }
     }
     return office
+  }
+}
+
+extension RecordedHistory {
+  fileprivate var highestTerms: [Term] {
+    var highest = Term.zero
+    return states.map { state in
+      highest = max(highest, state.term)
+      return highest
+    }
   }
 }
 

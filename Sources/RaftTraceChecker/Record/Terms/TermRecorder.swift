@@ -5,18 +5,19 @@ struct TermRecorder {
   private struct Group {
     var kinds = RecordedKinds()
     var slots: [Int] = []
+    var latestSlot: Int?
+    /// The steps that lines show which name no action; an action's line says nothing about steps of other kinds.
+    var statedCount = 0
   }
-
-  private typealias Lines = (histories: [RecordedHistory], kinds: RecordedKinds)
 
   private var readers = SlotArray(HistoryReader(of: ServerID(0)))
   private var groups: [Group] = []
   private var turns = TurnRecorder()
-  private var stateLines = StateLines()
+  private var unstated = SlotArray(UnstatedChanges())
   private var habits = Habits()
-  /// The habits as the states alone show them.
-  private var habitsOfStates = Habits()
+
   var keepsEveryState = false
+  var recording = Recording()
 
   var groupCount: Int { groups.count }
 
@@ -29,22 +30,30 @@ struct TermRecorder {
       readers[slot] = HistoryReader(of: event.server)
       readers[slot].history.keepsEveryState = keepsEveryState
       groups[context.group].slots.append(slot)
-      if stateLines.follows(group: context.group) { stateLines.add(readers[slot], slot: slot) }
+
     }
     groups[context.group].kinds.note(context.dialect)
-    let isState =
-      !isDiagnostic && (event.isStateLine || groups[context.group].kinds.continuesStates(event, context))
-    prepareStateLines(for: event, context, isState: isState)
+    let isState = !isDiagnostic && groups[context.group].kinds.isStateLine(event, context)
     groups[context.group].kinds.note(event, isState: isState)
+    if isState, !unstated[slot].isEmpty {
+      groups[context.group].kinds.note(changedTwice: unstated[slot].repeated)
+    }
+    let followsStates = groups[context.group].kinds.mayStateEachStep
+    if !isState, followsStates, unstated[slot].followsState { beginStep(slot) }
+    let joins = isState && followsStates && event.mayEndStep && unstated[slot].areShown(by: event)
+    if isState { readers[slot].endStep(joining: joins) }
     if context.state.isWhole, omitsEntries(before: event, context) {
       groups[context.group].kinds.omitsEntries = true
     }
     let followsTurns = slot < TurnRecorder.slotMaximum
-    if followsTurns, turns.isTurn(before: event, context) { keepLatestStates(inGroup: context.group) }
+    if followsTurns, turns.isTurn(before: event, context, recording.test) {
+      keepLatestStates(inGroup: context.group)
+    }
     let mayInstall = followsTurns && turns.mayInstall(event, slot: slot)
     let reach = mayInstall ? readers[slot].history.states.last?.log.reach : nil
     readers.markFrontier(before: context, among: groups[context.group].slots)
     readers[slot].read(event, context)
+    if followsStates { followChanges(by: event, context, isState: isState) }
     if let reach, turns.isInstallation(event, readers[slot].history, from: reach, slot: slot) {
       keepLatestStates(inGroup: context.group)
     } else if followsTurns, turns.isTurn(readers[slot].history, at: event.position, inGroup: context.group) {
@@ -52,97 +61,103 @@ struct TermRecorder {
     }
     readers.markEvidence(
       for: event, context, among: groups[context.group].slots,
-      showsTimeOfSupport: groups[context.group].kinds.showsTimeOfSupport)
-    guard stateLines.follows(group: context.group), let state = readers[slot].history.states.last else {
-      return
-    }
-    if isState { return stateLines.settle(slot: slot, at: state) }
-    stateLines.read(other: event, context, reaching: state)
+      showsTimeOfSupport: groups[context.group].kinds.showsTimeOfSupport, recording)
   }
 
   /// Takes in a restart that no line marks, before the state that suggests it.
   mutating func consider(possibleStart start: TraceEvent, _ context: EventContext) {
     if context.slot < TurnRecorder.slotMaximum { keepLatestStates(inGroup: context.group) }
     readers.markFrontier(before: context, among: groups[context.group].slots)
+    readers[context.slot].endStep(joining: false)
     readers[context.slot].read(possibleStart: start, context)
-    guard stateLines.follows(group: context.group) else { return }
-    stateLines.read(possibleStart: start, context)
-    stateLines.settle(slot: context.slot, at: readers[context.slot].history.states.last)
+    guard !unstated[context.slot].isEmpty else { return }
+    groups[context.group].kinds.note(changedTwice: unstated[context.slot].repeated)
+    unstated[context.slot].end(awaiting: [])
   }
 
-  /// Does what must precede the reading of an event into the history of all lines.
-  private mutating func prepareStateLines(for event: TraceEvent, _ context: EventContext, isState: Bool) {
-    let group = context.group
-    if !isState, stateLines.isAlone(inGroup: group) {
-      stateLines.separate(group: group, from: readers, among: groups[group].slots, groups[group].kinds)
-    } else if isState, stateLines.follows(group: group) {
-      stateLines.read(state: event, context, after: readers[context.slot].history, among: groups[group].slots)
+  private mutating func beginStep(_ slot: Int) {
+    unstated[slot].begin(at: readers[slot].history.states.last)
+    readers[slot].beginStep()
+  }
+
+  /// Compares what the states show with what the other lines do, after a line has been read.
+  private mutating func followChanges(by event: TraceEvent, _ context: EventContext, isState: Bool) {
+    let slot = context.slot
+    let continuesHandler = groups[context.group].latestSlot == slot
+    groups[context.group].latestSlot = slot
+    if event.name == .observed, isState, readers[slot].history.hasStep(at: event.position) {
+      groups[context.group].statedCount += 1
     }
+    guard !unstated[slot].isEmpty, let state = readers[slot].history.states.last else { return }
+    guard isState else {
+      unstated[slot].add(event, reaching: state, continuesHandler: continuesHandler)
+      return groups[context.group].kinds.note(changed: unstated[slot].variables)
+    }
+    if event.isStart {
+      if unstated[slot].persistsUnshownEntries { groups[context.group].kinds.lacksStates = true }
+      return unstated[slot].end(awaiting: [])
+    }
+    if let first = unstated[slot].firstLine {
+      readers[slot].history.date(stateAt: event.position, from: first.rank)
+    }
+    let awaited = groups[context.group].kinds.stated.subtracting(StateVariables(statedBy: event))
+    unstated[slot].end(awaiting: awaited)
   }
 
   /// Decides the habits of the program from the lines so far; a server's log shows too few of its steps for that.
   mutating func decideHabits(_ symbols: TraceSymbols) {
-    habits = survey(groups.indices.lazy.map { [self] in allLines(ofGroup: $0) }, symbols)
-    let hasStateLines = groups.indices.contains { stateLines.follows(group: $0) }
-    guard hasStateLines else { return }
-    habitsOfStates = survey(
-      groups.indices.lazy.map { [self] in states(ofGroup: $0) ?? allLines(ofGroup: $0) }, symbols)
-  }
-
-  private func survey(_ groups: some Sequence<Lines>, _ symbols: TraceSymbols) -> Habits {
-    var survey = HabitSurvey(after: symbols.run.habits)
-    for lines in groups where lines.kinds.isDeliberate && symbols.run.kind != .model {
-      survey.consider(Self.renamed(lines.histories, symbols), lines.kinds)
+    var survey = HabitSurvey()
+    for number in groups.indices {
+      let (histories, kinds) = lines(ofGroup: number)
+      guard kinds.needs.suggests(.regularLines), !kinds.needs.grants(.noHabits) else { continue }
+      survey.consider(Self.renamed(histories, symbols), kinds)
     }
-    return survey.habits
+    habits = survey.habits
   }
 
-  /// The record of all lines of a group.
   func record(of group: GroupID, _ symbols: TraceSymbols, omissions: Omissions, hasUnrecordedChange: Bool)
     -> TermRecord
   {
-    var (histories, kinds) = allLines(ofGroup: Int(group.rawValue))
+    var (histories, kinds) = lines(ofGroup: Int(group.rawValue))
     kinds.omissions = omissions
     if !omissions.isEmpty { kinds.omitsEntries = true }
-    if symbols.run.kind == .model { kinds.noteModel() }
+    if kinds.needs.grants(.everyVote) { kinds.noteModel() }
     kinds.hasUnrecordedChange = hasUnrecordedChange
     histories = Self.renamed(histories, symbols)
-    return TermRecord(of: group, histories, kinds, habits: habits) { symbols[$0] }
+    return TermRecord(of: group, histories, kinds, habits: habits, recording: recording) { symbols[$0] }
   }
 
-  /// The record of a group's states alone; nil unless they stand among other lines, and skip no step that those show.
-  func recordOfStates(of group: GroupID, _ symbols: TraceSymbols, hasUnrecordedChange: Bool) -> TermRecord? {
-    let number = Int(group.rawValue)
-    guard symbols.run.kind != .model, var lines = states(ofGroup: number) else { return nil }
-    // The states need not show the configurations that other lines do.
-    let hasOtherConfigurations =
-      groups[number].kinds.hasConfigurationLines && !lines.kinds.hasConfigurationLines
-    if hasOtherConfigurations || !groups[number].kinds.otherConfigurations.isEmpty {
-      let states = allLines(ofGroup: number).histories.lazy.flatMap(\.states)
-      let others = groups[number].kinds.otherConfigurations.union(states.compactMap(\.configuration))
-      let firstLedTerm = states.filter(\.leads).map(\.term).min() ?? Term(.max)
-      let isInitial = states.contains { $0.configuration != nil && $0.term < firstLedTerm }
-      let servers = Set(lines.histories.map(\.server))
-      let namesShownServers = others.allSatisfy {
-        Set(symbols[$0].voters) == servers && symbols[$0].outgoingVoters.isEmpty
-      }
-      if !namesShownServers { lines.kinds.otherConfigurations = others }
-      lines.kinds.hasInitialConfigurationLine = isInitial
-      lines.kinds.mayHaveAddedVoter = namesShownServers && !isInitial
+  private func lines(ofGroup number: Int) -> (histories: [RecordedHistory], kinds: RecordedKinds) {
+    guard number < groups.count else { return ([], RecordedKinds()) }
+    var kinds = groups[number].kinds
+    let statingSlots =
+      kinds.hasOtherLines && kinds.mayStateEachStep ? slotsWithStates(in: groups[number]) : nil
+    kinds.lacksStates = statingSlots == nil
+    let skipping = statingSlots?.filter { !unstated[$0].repeated.isDisjoint(with: kinds.stated) }
+    kinds.endOfStates = skipping?.compactMap { unstated[$0].firstLine }.min()
+    guard let statingSlots else { return (groups[number].slots.map { readers[$0].history }, kinds) }
+    let histories = statingSlots.map { slot in
+      var history = readers[slot].history
+      // The last state still holds if the lines after it change none of its values.
+      guard unstated[slot].variables.isSubset(of: .configuration) else { return history }
+      kinds.otherConfigurations.formUnion(history.removePartsOfStep().compactMap(\.configuration))
+      return history
     }
-    lines.kinds.hasUnrecordedChange = hasUnrecordedChange
-    let histories = Self.renamed(lines.histories, symbols)
-    return TermRecord(of: group, histories, lines.kinds, habits: habitsOfStates) { symbols[$0] }
+    return (histories, kinds)
   }
 
-  private func allLines(ofGroup number: Int) -> Lines {
-    let group = number < groups.count ? groups[number] : Group()
-    return (group.slots.map { readers[$0].history }, group.kinds)
-  }
-
-  private func states(ofGroup number: Int) -> Lines? {
-    guard number < groups.count else { return nil }
-    return stateLines.histories(ofGroup: number, slots: groups[number].slots, beside: readers)
+  /// The histories that have states; nil if the lines after the last states show as many steps as the states do.
+  private func slotsWithStates(in group: Group) -> [Int]? {
+    let slots = group.slots
+    let stating = slots.filter { readers[$0].hasStateLine }
+    // Another file may have lines of the same servers that change nothing.
+    let servers = Set(stating.map { readers[$0].history.server })
+    let addsNothing = Set(slots).subtracting(stating).allSatisfy {
+      servers.contains(readers[$0].history.server) && unstated[$0].variables.isSubset(of: .term)
+    }
+    let lacksEntries = slots.contains { unstated[$0].persistsUnshownEntries }
+    let unstatedCount = stating.reduce(0) { $0 + unstated[$1].stepCount }
+    return addsNothing && !lacksEntries && group.statedCount > unstatedCount ? stating : nil
   }
 
   private static func renamed(_ histories: [RecordedHistory], _ symbols: TraceSymbols) -> [RecordedHistory] {
@@ -177,6 +192,6 @@ struct TermRecorder {
 }
 
 extension TraceEvent {
-  /// Whether the line records no action other than a start or an end.
-  fileprivate var isStateLine: Bool { name == .observed || name == .start || name == .stop || name == .crash }
+  /// Whether the line may show the result of a step that earlier lines have shown in part.
+  fileprivate var mayEndStep: Bool { name == .observed || listsChangeOfLog }
 }

@@ -119,9 +119,8 @@ struct BranchReader {
   }
 
   private func noteRemoval(_ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree) {
-    let removes =
-      if event.name == .logTruncated { true } else { context.state.log.change.replaced != nil }
-    guard removes, let term = context.state.after.office?.term else { return }
+    let replaces = event.name == .entriesAppended && context.state.log.change.replaced != nil
+    guard replaces || event.name == .logTruncated, let term = context.state.after.office?.term else { return }
     let isInOffice = context.state.ledTerm(after: event) != nil
     if isInOffice || tree[term][event.server].firstOwn == nil {
       tree[term][event.server].mayHaveRolledBack = true

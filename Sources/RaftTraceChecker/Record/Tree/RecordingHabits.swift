@@ -61,7 +61,7 @@ struct RecordingHabits: Sendable {
     if context.dialect.summarizesAppends { followersAppend = true }
     firstServer = firstServer ?? event.server
     if event.server != firstServer { hasSeveralServers = true }
-    if context.state.log.change.isUnexplained, context.dialect.isReadAsWritten {
+    if context.state.log.change.isUnexplained, context.dialect.needs[.everyChange] == .suggested {
       shownOmissions.add(of: event.server, after: context.state.log.change.lastExact, before: event.position)
     }
     let recordsEveryAppend =
@@ -85,7 +85,7 @@ struct RecordingHabits: Sendable {
   private mutating func note(_ batch: EntryBatch, _ event: TraceEvent, _ context: EventContext) {
     recordsAppends = true
     showsMessages = context.dialect.showsMessages
-    if context.dialect.isReadAsWritten, firstAppend == nil {
+    if firstAppend == nil, context.dialect.needs[.everyChange] == .suggested {
       firstAppend = UnusedEvidence(.omittedFollowers, server: event.server, at: event.position)
     }
     // A server whose role is unknown may be a leader. The tree can tell, but only if the entries have terms.

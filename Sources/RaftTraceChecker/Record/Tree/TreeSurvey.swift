@@ -10,23 +10,39 @@ package struct TreeSurvey {
     package let isContested: Bool
   }
 
+  private struct Trees: StepConsumer {
+    let symbols: TraceSymbols
+    var check = StateCheck(nil)
+
+    var state: CarriedState {
+      get { check.current }
+      _modify { yield &check.current }
+    }
+
+    mutating func take(_ step: Step) { check.consider(step.line.event, in: step, symbols) }
+
+    func take(aside line: SourceLine) {}
+  }
+
   private let symbols: TraceSymbols
-  private var slots: ServerSlots
-  private var check = StateCheck(nil)
+  private var stepper: Stepper
+  private var trees: Trees
 
   package init(symbols: TraceSymbols) {
     self.symbols = symbols
-    slots = ServerSlots(symbols: symbols)
+    stepper = Stepper(symbols: symbols)
+    trees = Trees(symbols: symbols)
   }
 
   package mutating func consider(_ event: TraceEvent, dialect: SourceDialect) {
-    check.consider(
-      event, vote: nil, slot: slots.slot(of: event, input: 0), dialect: dialect, symbols: symbols)
+    stepper.add(SourceLine(event: event, dialect: dialect, input: 0), passingTo: &trees)
   }
 
   /// The terms that had a leader, in order, and the commits whose entries are known.
   package func finish(_ group: GroupID) -> (limbs: [Limb], commits: [(entry: LogPosition, line: Witness)]) {
-    let paths = check.paths(of: group)
+    var ended = self
+    ended.stepper.release(to: &ended.trees)
+    let paths = ended.trees.check.paths(of: group)
     let limbs = paths.branches.filter(\.isLed).map { branch in
       let start = branch.start(carriesLogs: paths.habits.recordsAppends)?.parent
       return Limb(

@@ -1,20 +1,8 @@
 /// Takes a received message as the cause of the next steps, and lets its server adopt a higher term.
 ///
 /// Raft §5.1 and Figure 2 (All Servers). `Terms` judges the line that shows whether it has.
-final class Adoptions: EventReader {
-  let current: CurrentEvent
-  private let transitions: Transitions
-  @ReadOnly private var lastLines: LastLines
-  @Writable private var implied: TrackedState
-  @Writable private var handling: Handling
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    transitions = wiring.transitions
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _implied = Writable(wiring.state.implied)
-    _handling = Writable(wiring.state.process.handling)
-  }
+struct Adoptions: StepReader {
+  let step: ReplayedStep
 
   /// Whether the line may have been written while a message was being handled, or says nothing about the state.
   ///
@@ -29,26 +17,27 @@ final class Adoptions: EventReader {
 
   /// Whether the line may show its server before it adopted the term of the last message.
   var precedesAdoption: Bool {
-    guard handling.causeIsFresh, let from = handling.adopted?.from else { return false }
+    guard process.handling.causeIsFresh, let from = process.handling.adopted?.from else { return false }
     return state.currentTerm.agrees(with: .known(from))
   }
 
   /// Takes in a message that must explain the server's next steps.
   func takeAsCause(_ message: Message) {
-    handling.cause = Cited(message, by: event)
-    handling.pending = nil
-    handling.pendingSnapshot = nil
-    handling.hasUnknownEffect = false
+    process.handling.cause = Cited(message, by: event)
+    process.handling.pending = nil
+    process.handling.pendingSnapshot = nil
+    process.handling.hasUnknownEffect = false
     guard message.body.bindsReceiver else { return }
-    handling.highestReceivedTerm = max(handling.highestReceivedTerm, message.term.value ?? Term(.max))
+    process.handling.highestReceivedTerm = max(
+      process.handling.highestReceivedTerm, message.term.value ?? Term(.max))
     guard let term = message.term.value else { return }
     let isIgnorable = message.body.isResponse || message.body.type == .timeoutNow
     if let own = implied.term, term > own {
       adopt(term, of: message, from: own, isIgnorable: isIgnorable)
-    } else if term == handling.adopted?.from {
-      handling.adopted?.isBlurred = true
-    } else if term == handling.adopted?.term, !isIgnorable {
-      handling.adopted?.ignorable = nil
+    } else if term == process.handling.adopted?.from {
+      process.handling.adopted?.isBlurred = true
+    } else if term == process.handling.adopted?.term, !isIgnorable {
+      process.handling.adopted?.ignorable = nil
     }
   }
 
@@ -60,21 +49,22 @@ final class Adoptions: EventReader {
       || type == .appendEntriesResponse && implied.role != .leader
     if type == .requestVoteRequest || isKnownDivergence && has(.mayIgnoreAnswers) { return }
     var adoption =
-      handling.adopted
+      process.handling.adopted
       ?? Adoption(
         term: term, from: own, ignorable: (event.witness(.received(message)), isKnownDivergence),
-        earlier: implied, voteLine: lastLines.vote)
+        earlier: implied, voteLine: process.lastLines.vote)
     adoption.term = term
     adoption.from = own
     if !isIgnorable { adoption.ignorable = nil }
-    transitions.enter(term, hasNoVote: true, role: implied.role == .learner ? .learner : .follower)
-    handling.adopted = adoption
+    Transitions(step: step).enter(
+      term, hasNoVote: true, role: implied.role == .learner ? .learner : .follower)
+    process.handling.adopted = adoption
   }
 
   /// A process may end before it adopts the term of its last message.
   func withdrawAdoption() {
-    guard precedesAdoption, let adoption = handling.adopted.take() else { return }
-    transitions.enter(adoption.from)
+    guard precedesAdoption, let adoption = process.handling.adopted.take() else { return }
+    Transitions(step: step).enter(adoption.from)
     implied.cast(nil)
   }
 }

@@ -1,28 +1,12 @@
 /// Widens the upper bound of a server's log by what its messages bring.
 ///
 /// Raft §5.3.
-final class Offers: EventReader {
-  let current: CurrentEvent
-  private let possibleEntries: PossibleEntries
-  @ReadOnly private var recording: ServerRecording
-  @Writable @Indirect private var offered: OfferedEntries
-  @Writable @Indirect private var commitBounds: CommitBounds
-  @Writable private var openRequests: PendingRequests<RequestArrival>
-  @Writable private var group: GroupTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    possibleEntries = wiring.possibleEntries
-    _recording = ReadOnly(wiring.state.server.recording)
-    _offered = Writable(wiring.state.server.offered)
-    _commitBounds = Writable(wiring.state.server.commitBounds)
-    _openRequests = Writable(wiring.state.process.openRequests)
-    _group = Writable(wiring.state.group.record)
-  }
+struct Offers: StepReader {
+  let step: ReplayedStep
 
   func limitInitialTerm(to term: Term) {
-    if recording.hasEveryMessage, !recording.mayHaveUnseenRequest {
-      offered.initialTerm = min(offered.initialTerm, term)
+    if lasting.recording.hasEveryMessage, !lasting.recording.mayHaveUnseenRequest {
+      lasting.offered.initialTerm = min(lasting.offered.initialTerm, term)
     }
   }
 
@@ -34,9 +18,9 @@ final class Offers: EventReader {
   /// Lowers `firstNewIndex` to the first entry that was created during the trace.
   func noteNewEntries(of request: AppendEntriesRequest) {
     for entry in request.entries.entries {
-      guard entry.index < commitBounds.firstNewIndex else { return }
-      if let term = entry.term.value, !possibleEntries.mayPredate(term) {
-        commitBounds.firstNewIndex = entry.index
+      guard entry.index < lasting.commitBounds.firstNewIndex else { return }
+      if let term = entry.term.value, !PossibleEntries(step: step).mayPredate(term) {
+        lasting.commitBounds.firstNewIndex = entry.index
       }
     }
   }
@@ -44,12 +28,14 @@ final class Offers: EventReader {
   /// Adds the entries of every open request that the server may accept, in any order.
   func offerOpenRequests() {
     var hasGrown = false
-    for i in openRequests.open.indices where !openRequests.open[i].value.isOffered {
-      let message = openRequests.open[i].message
-      if let previous = message.body.append?.prevLog.value, !possibleEntries.mayHold(previous) { continue }
-      openRequests.open[i].value.isOffered = true
+    for i in process.openRequests.open.indices where !process.openRequests.open[i].value.isOffered {
+      let message = process.openRequests.open[i].message
+      if let previous = message.body.append?.prevLog.value, !PossibleEntries(step: step).mayHold(previous) {
+        continue
+      }
+      process.openRequests.open[i].value.isOffered = true
       guard message.body.isReplication else { continue }
-      offered.add(message)
+      lasting.offered.add(message)
       hasGrown = true
     }
     if hasGrown { offerOpenRequests() }

@@ -1,27 +1,11 @@
 /// Moves the implied state into a term, a leadership or a configuration, without judging the move.
-final class Transitions: EventReader {
-  let current: CurrentEvent
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @Writable private var implied: TrackedState
-  @Writable private var lastLines: LastLines
-  @Writable private var handling: Handling
-  @Writable private var commitState: CommitState
-  @Writable private var leaders: [RecentLeader]
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _implied = Writable(wiring.state.implied)
-    _lastLines = Writable(wiring.state.process.lastLines)
-    _handling = Writable(wiring.state.process.handling)
-    _commitState = Writable(wiring.state.process.commitState)
-    _leaders = Writable(wiring.state.group.leaders)
-  }
+struct Transitions: StepReader {
+  let step: ReplayedStep
 
   func use(_ configuration: ConfigurationID) {
     implied.use(configuration)
     if implied.logged.contains(.configuration) {
-      lastLines.configuration = event.witness(.configurationIs(configuration))
+      process.lastLines.configuration = event.witness(.configurationIs(configuration))
     }
   }
 
@@ -29,12 +13,12 @@ final class Transitions: EventReader {
   func enter(_ term: Term, hasNoVote: Bool = false, role: Role? = nil) {
     leaveLeadership()
     implied.enter(term)
-    lastLines.term = event.witness(ofTerm: term)
-    if commitState.index == nil { commitState.mayBeOld = true }
+    process.lastLines.term = event.witness(ofTerm: term)
+    if process.commitState.index == nil { process.commitState.mayBeOld = true }
     if implied.isExact { implied.assume(role) }
     guard hasNoVote, implied.lastVote?.value.term != term else { return }
     implied.cast(Ballot(term: term))
-    lastLines.vote = implied.isExact ? nil : lastLines.term
+    process.lastLines.vote = implied.isExact ? nil : process.lastLines.term
   }
 
   /// Notes that the term may have risen, and with it changed the role and the vote.
@@ -42,22 +26,22 @@ final class Transitions: EventReader {
     implied.doubtTerm()
     implied.doubtRole()
     implied.doubtVote()
-    handling.adopted?.earlier.assume(nil)
+    process.handling.adopted?.earlier.assume(nil)
   }
 
   func beginLeadership(of term: Term) {
-    leaders.removeAll { $0.term == term && $0.slot == slot }
-    leaders.append(RecentLeader(term: term, slot: slot))
-    if leaders.count > RecentLeader.maximum { leaders.removeFirst() }
+    shared.leaders.removeAll { $0.term == term && $0.slot == slot }
+    shared.leaders.append(RecentLeader(term: term, slot: slot))
+    if shared.leaders.count > RecentLeader.maximum { shared.leaders.removeFirst() }
   }
 
   /// Keeps a leader's log for the messages that are still in flight.
   func leaveLeadership(mayContinue: Bool = false) {
     guard implied.role == .leader else { return }
-    var log = ownLog
-    if mayContinue { log.forget(after: log.last ?? commitState.floor) }
-    for i in leaders.indices where leaders[i].slot == slot && leaders[i].log == nil {
-      leaders[i].log = log
+    var log = process.ownLog
+    if mayContinue { log.forget(after: log.last ?? process.commitState.floor) }
+    for i in shared.leaders.indices where shared.leaders[i].slot == slot && shared.leaders[i].log == nil {
+      shared.leaders[i].log = log
     }
   }
 }

@@ -6,7 +6,7 @@ struct FindingJudge {
     case void
     /// The trace does not seem to record what the finding misses.
     case unrecorded
-    case doubted(DoubtedStep.Reason)
+    case doubted(Needs)
     case unknownConfiguration
   }
 
@@ -29,7 +29,7 @@ struct FindingJudge {
     guard count != .reached else { return .void }
     let isKnown = shortfall.rulesOutSolitude ? followsChanges(shortfall) : count != .unknown
     guard isKnown else { return .unknownConfiguration }
-    return shortfall.followsGap ? .doubted(.configurationInGap) : outcome
+    return shortfall.followsGap ? .doubted(.configurationAfterGap) : outcome
   }
 
   /// A proven finding gets the line that meets its condition.
@@ -39,13 +39,13 @@ struct FindingJudge {
     let delivery: Witness?
     switch finding.condition.take() {
     case nil: return .proven(finding)
-    case .inDoubt(let reason): return .doubted(reason)
+    case .inDoubt(let needs): return .doubted(needs)
     case .neverCommitted(let index, let term):
       return group.mayHaveCommitted(index, through: term) ? .void : .proven(finding)
     case .isRecorded(let type, let assumesConfiguration):
       let isRecorded = type == .requestVoteResponse ? group.showsVoteResponses : group.showsAcknowledgements
       guard isRecorded else { return .unrecorded }
-      return assumesConfiguration ? .doubted(.unrecordedConfiguration) : .proven(finding)
+      return assumesConfiguration ? .doubted(.configuration) : .proven(finding)
     case .logsEveryWrite(let slot):
       return slot < servers.count && servers[slot].promises.disk.logsEveryWrite
         ? .proven(finding) : .unrecorded
@@ -55,7 +55,7 @@ struct FindingJudge {
     case .voteDelivered(let term, let candidate):
       delivery = group[server, term].deliveredVote.flatMap { $0.server == candidate ? $0 : nil }
     }
-    guard let delivery else { return .doubted(.undeliveredResponse) }
+    guard let delivery else { return .doubted(.delivery) }
     finding.refutation.causes.insert(delivery, at: min(1, finding.refutation.causes.count))
     return .proven(finding)
   }

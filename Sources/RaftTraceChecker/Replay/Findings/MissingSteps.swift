@@ -1,24 +1,15 @@
 /// Reports the lines that need a step which has no line.
-final class MissingSteps: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  @Writable private var implied: TrackedState
-  @Writable private var roleHistory: RoleHistory
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    _implied = Writable(wiring.state.implied)
-    _roleHistory = Writable(wiring.state.process.roleHistory)
-  }
+struct MissingSteps: StepReader {
+  let step: ReplayedStep
 
   /// Rejects a line that only a step without a line could explain.
   ///
   /// It forgets what that step may have changed, so that one gap is reported once.
-  func reject(_ shown: Statement, _ miss: NearMiss, lacking step: MissingStep, because causes: [Witness?]) {
+  func reject(_ shown: Statement, _ miss: NearMiss, lacking missing: MissingStep, because causes: [Witness?])
+  {
     if isComplete { return recorder.refute(shown, [miss], because: causes) }
     var refutation = Finding(of: event, shown, [miss], causes: causes.compactMap(\.self))
-    refutation.missingStep = step
+    refutation.missingStep = missing
     implied.allowForUnloggedTerm()
     implied.allowForUnloggedVote()
     let isWhole = dialect.coverage == .whole
@@ -27,8 +18,8 @@ final class MissingSteps: EventReader {
     if isWhole, miss.isDeviation { return recorder.record(PendingRefutation(refutation: refutation)) }
 
     implied.assume(nil)
-    roleHistory.election = nil
-    roleHistory.hasNeverLed = false
+    process.roleHistory.election = nil
+    process.roleHistory.hasNeverLed = false
     guard recorder.findings.lastRejected != event.position else { return }
     recorder.findings.lastRejected = event.position
     if isWhole { return recorder.record(PendingRefutation(refutation: refutation, isDirect: true)) }

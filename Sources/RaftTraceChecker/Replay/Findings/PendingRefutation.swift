@@ -15,7 +15,7 @@ struct PendingRefutation {
     /// The server in this slot has a line for each write.
     case logsEveryWrite(slot: Int)
     /// The trace cannot show it.
-    case inDoubt(DoubtedStep.Reason)
+    case inDoubt(Needs)
 
     var awaitsDelivery: Bool {
       switch self {
@@ -55,7 +55,7 @@ struct PendingRefutation {
 
   var refutation: Finding
   /// The same fault in the terms of the property that repeats the rule.
-  var contradiction: PropertyFinding?
+  var contradiction: Finding?
   /// Whether it rests on the state at its own line; such a finding explains the line better than one from bounds.
   var isDirect = false
   /// Whether it counts a quorum among declared voters, which a later line may contradict.
@@ -73,7 +73,7 @@ struct PendingRefutation {
 
   /// Where lines may be missing, a delivery may be that of a later response.
   var withoutDelivery: PendingRefutation {
-    condition?.awaitsDelivery == true ? provided(.inDoubt(.undeliveredResponse)) : self
+    condition?.awaitsDelivery == true ? provided(.inDoubt(.delivery)) : self
   }
 
   func provided(_ condition: Condition?) -> PendingRefutation {
@@ -85,9 +85,8 @@ struct PendingRefutation {
   /// - Parameter witnesses: the proof, if it is not that of the refutation.
   func violating(_ clash: Clash, witnesses: [Witness?] = []) -> PendingRefutation {
     var finding = self
-    finding.contradiction = PropertyFinding(
-      group: refutation.group, clash: clash, witnesses: witnesses.compactMap(\.self),
-      blamed: refutation.position)
+    finding.contradiction = Finding(
+      clash, in: refutation.group, witnesses.compactMap(\.self), blaming: refutation.position)
     return finding
   }
 }
@@ -104,52 +103,4 @@ extension PendingRefutation: SampledFinding {
     get { refutation.unlistedCount }
     set { refutation.unlistedCount = newValue }
   }
-}
-
-/// What a rule has found for the property that repeats it.
-package struct PropertyFinding: SampledFinding {
-  package let group: GroupID
-  package let clash: Clash
-  package var witnesses: [Witness]
-  package var blamed: SourcePosition?
-  /// Whether it holds only if a trace that says nothing about its completeness omits no line.
-  package var restsOnWriting = false
-  /// Whether only earlier lines show that the server still leads.
-  package var assumesOffice = false
-  package var excuse: PossibleExcuse?
-  /// Why it is no proof.
-  package var doubt: DoubtedStep.Reason?
-  package var unlistedCount = 0
-
-  package var sort: FindingSort {
-    let name = Mirror(reflecting: clash).children.first?.label ?? ""
-    let endsInStart = witnesses.last?.statement.isStart == true
-    return FindingSort(
-      rules: [name, "\(endsInStart) \(restsOnWriting) \(assumesOffice)"], group: group,
-      servers: clash.distinctServers + witnesses.map(\.server).uniqued)
-  }
-}
-
-extension PropertyFinding {
-  package init(_ clash: Clash, in group: GroupID, _ evidence: [Witness], blaming step: Witness) {
-    self.init(group: group, clash: clash, witnesses: evidence + [step], blamed: step.position)
-  }
-}
-
-/// A line that breaks a rule unless something happened that the trace cannot show.
-package struct DoubtedStep: Sendable {
-  /// Each says what would decide, as a phrase that follows "no event shows".
-  package enum Reason: String, Sendable {
-    /// A crash may have come between the line of a response and its write.
-    case undeliveredResponse = "whether its earlier reply had left the server before a restart"
-    case unrecordedConfiguration = "the server's configuration at that line, or declare showsMessages"
-    case configurationInGap = "the server's configuration after the gap"
-    case unrecordedChange = "every change of a log or a commit index, and declare isComplete"
-    case unrecordedApply = "every apply, append and snapshot, and declare isComplete"
-    case unrecordedSnapshot = "each snapshot that a server installs, and declare isComplete"
-    case unrecordedRestart = "each start of a server, and declare isComplete"
-  }
-
-  package let step: Finding
-  package let reason: Reason
 }

@@ -2,32 +2,9 @@
 ///
 /// `refute` rejects a line by the state at that line. `record` keeps a finding from bounds, whose conditions later lines may
 /// decide. `violate` reports only to a property.
-final class Recorder: EventReader {
-  let current: CurrentEvent
-  private let configurations: Configurations
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var following: Following
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly private var handling: Handling
-  @ReadOnly @Indirect private var inputs: RecentInputs
-  @ReadOnly private var group: GroupTerms
-  @Writable private var quorumRecord: QuorumRecord
-  @Writable var findings: ReplayFindings
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    configurations = wiring.configurations
-    _recording = ReadOnly(wiring.state.server.recording)
-    _following = ReadOnly(wiring.state.server.following)
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _handling = ReadOnly(wiring.state.process.handling)
-    _inputs = ReadOnly(wiring.state.process.inputs)
-    _group = ReadOnly(wiring.state.group.record)
-    _quorumRecord = Writable(wiring.state.quorumRecord)
-    _findings = Writable(wiring.state.findings)
-  }
+struct Recorder: StepReader {
+  let step: ReplayedStep
+  private var configurations: Configurations { Configurations(step: step) }
 
   /// Counts a tested requirement.
   func tested() { findings.result.facts += 1 }
@@ -72,17 +49,16 @@ final class Recorder: EventReader {
   /// Reports to a property what its lines prove without a rejected step.
   func violate(
     _ clash: Clash, _ witnesses: Witness?..., blaming line: SourcePosition? = nil,
-    restsOnWriting: Bool = false
+    assuming premises: Needs = []
   ) {
-    findings.contradictions.add(
-      PropertyFinding(
-        group: event.group, clash: clash, witnesses: witnesses.compactMap(\.self),
-        blamed: line ?? event.position, restsOnWriting: restsOnWriting))
+    var found = Finding(clash, in: event.group, witnesses.compactMap(\.self), blaming: line ?? event.position)
+    found.premises = premises
+    findings.contradictions.add(found)
   }
 
   /// Keeps a finding which assumes that its server got each entry and commit index by a message or from a quorum.
   func recordUnlessAlone(_ found: PendingRefutation, in term: Term) {
-    let hasHeardPeer = inputs.last != nil || following.term > .zero
+    let hasHeardPeer = process.inputs.last != nil || lasting.following.term > .zero
     guard hasHeardPeer || event.message != nil || !configurations.possible.isEmpty else { return }
     var finding = found
     finding.shortfall = PendingRefutation.Shortfall(
@@ -107,15 +83,15 @@ final class Recorder: EventReader {
     // In an ordered input, no later line can take the proof back.
     case .proven(let proven) where dialect.isOrdered: finding = proven
     case .doubted where dialect.isOrdered && findings.sample.isFull(for: finding.sort): return
-    default: if !recording.showsEachPromise(dialect) { finding = finding.withoutDelivery }
+    default: if !lasting.recording.showsEachPromise(dialect) { finding = finding.withoutDelivery }
     }
     if findings.sample.isFull(for: finding.sort) { removeVoidFindings(of: finding.sort, judge) }
     guard findings.sample.add(finding), let shortfall = finding.shortfall, shortfall.awaitsReports
     else {
       return
     }
-    let lastSent = campaigns.find(shortfall.backing.term).flatMap {
-      campaigns[$0].sent.values.max()
+    let lastSent = lasting.campaigns.find(shortfall.backing.term).flatMap {
+      lasting.campaigns[$0].sent.values.max()
     }
     quorumRecord.awaitReports(
       after: event, in: shortfall.backing.term, slot: slot, lastSent: lastSent ?? .zero,
@@ -145,12 +121,12 @@ final class Recorder: EventReader {
   /// Keeps a finding that rests on those values; it is a proof only if the trace is declared complete.
   func recordAsWritten(_ found: PendingRefutation) {
     if isComplete { tested(found.refutation.nearMisses[0].rule) }
-    record(found.provided(isComplete ? nil : .inDoubt(.unrecordedChange)))
+    record(found.provided(isComplete ? nil : .inDoubt(.everyChange)))
   }
 
   /// Rejects a message for contradicting its sender's state.
   func refuteSent(_ miss: NearMiss) {
-    let request = event.message?.body.isResponse == true ? handling.receipt : nil
-    refute(sentStatement, miss, because: lastLines.role, request, lastLines.log)
+    let request = event.message?.body.isResponse == true ? process.handling.receipt : nil
+    refute(sentStatement, miss, because: process.lastLines.role, request, process.lastLines.log)
   }
 }

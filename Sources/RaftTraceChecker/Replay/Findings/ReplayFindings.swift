@@ -5,7 +5,7 @@ struct ReplayFindings {
   var partial = PartialReplayResult()
   var sample = FindingSample<PendingRefutation>(maximum: 200)
   /// Those that need no rejected step, because they hold whatever lines are missing.
-  var contradictions = FindingSample<PropertyFinding>()
+  var contradictions = FindingSample<Finding>()
   /// The lines that are impossible unless a line is missing, in inputs that may lack one.
   var unexplained = FindingSample<Finding>()
   var deviations = DeviationTally()

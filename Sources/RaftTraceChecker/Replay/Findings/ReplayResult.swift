@@ -7,10 +7,9 @@ package struct ReplayResult {
   ]
 
   package private(set) var conformance: ConformanceResult
-  package var contradictions: [PropertyFinding]
-  package private(set) var doubtedSteps: [DoubtedStep] = []
-  /// The lines that apply an entry again, which only a restart without a line would explain.
-  package private(set) var repeatedApplies: [Finding] = []
+  package var contradictions: [Finding]
+  /// The lines that break a rule unless something happened that the trace cannot show.
+  package private(set) var doubts: [Finding] = []
   /// Whether a finding that was only counted may hold, although the listed ones of its sort do not.
   package private(set) var mayHideFinding = false
   /// The first acknowledgement or commit that was dropped, although it may have shown a false matchIndex.
@@ -21,6 +20,9 @@ package struct ReplayResult {
   private var proven: [PendingRefutation] = []
   private var unexplained: [Finding]
 
+  /// Those doubts that no habit bears on; the record of terms knows whether restarts have lines.
+  var ownDoubts: [Finding] { doubts.filter { $0.needs != .everyRestart } }
+
   package func testCount(of rule: Rule) -> Int {
     testCounts[rule.number] + (writtenTestCounts?[rule.number] ?? 0)
   }
@@ -29,32 +31,32 @@ package struct ReplayResult {
   package var cautious: ReplayResult {
     var result = self
     result.writtenTestCounts = nil
-    result.doubtedSteps.removeAll { $0.reason == .unrecordedChange }
-    result.contradictions.removeAll(where: \.restsOnWriting)
+    result.doubts.removeAll { $0.needs == .everyChange }
+    result.contradictions.removeAll { $0.premises.contains(.everyChange) }
     return result
   }
 
   package init(_ replay: Replay) {
-    let found = replay.shared.findings
+    let found = replay.run.findings
     conformance = found.result
     contradictions = found.contradictions.findings
     testCounts = found.testCounts
     writtenTestCounts = found.writtenTestCounts
 
     unexplained = found.unexplained.findings
-    for sign in replay.shared.quorums.groups.compactMap(\.unrecordedChange)
+    for sign in replay.run.quorums.groups.compactMap(\.unrecordedChange)
     where conformance.checkedMessages > 0 {
       conformance.unusedEvidence.note(.unrecordedChange, server: sign.stranger, at: sign.position)
     }
     for finding in found.sample.findings { judge(finding, replay) }
     proven += Self.falseMatches(in: replay)
-    unjudgedMatch = replay.groups.flatMap { $0.claimedMatches.values.compactMap(\.unjudgedLine) }.min()
-    contradictions += replay.groups.flatMap {
+    unjudgedMatch = replay.run.groups.flatMap { $0.claimedMatches.values.compactMap(\.unjudgedLine) }.min()
+    contradictions += replay.run.groups.flatMap {
       $0.unwritten.contradictions(replay) + $0.secondVotes.findings(in: $0.record, replay.symbols)
     }
     listRefutations()
-    riskySteps = replay.shared.repeatedCampaigns.riskySteps
-    let hasOtherFault = !proven.isEmpty || !doubtedSteps.isEmpty || !riskySteps.isEmpty
+    riskySteps = replay.run.repeatedCampaigns.riskySteps
+    let hasOtherFault = !proven.isEmpty || !ownDoubts.isEmpty || !riskySteps.isEmpty
     riskySteps += replay.outdatedTerms.mixedCommits.riskySteps(hasOtherFault: hasOtherFault)
     riskySteps.removeAll { !$0.step.hasDistinctServers(replay.symbols) }
 
@@ -76,8 +78,8 @@ package struct ReplayResult {
   }
 
   private static func falseMatches(in replay: Replay) -> [PendingRefutation] {
-    let all = replay.groups.indices.flatMap { group in
-      replay.groups[group].claimedMatches.sorted { $0.key < $1.key }.flatMap {
+    let all = replay.run.groups.indices.flatMap { group in
+      replay.run.groups[group].claimedMatches.sorted { $0.key < $1.key }.flatMap {
         $0.value.findings(in: GroupID(UInt32(group)), replay)
       }
     }
@@ -107,14 +109,14 @@ package struct ReplayResult {
   private mutating func judge(_ finding: PendingRefutation, _ replay: Replay) {
     let line = finding.refutation
     if line.missingStep != nil {
-      if replay.shared.findings.inputsWithMissingLines.contains(finding.input) {
+      if replay.run.findings.inputsWithMissingLines.contains(finding.input) {
         return unexplained.append(line)
       }
       guard line.hasDistinctServers(replay.symbols) else { return }
     }
     let judge = FindingJudge(
-      group: replay.groups[Int(line.group.rawValue)].record, quorums: replay.shared.quorums,
-      servers: replay.servers.lasting)
+      group: replay.run.groups[Int(line.group.rawValue)].record, quorums: replay.run.quorums,
+      servers: replay.run.servers)
     switch judge.outcome(of: finding) {
     case .proven(let finding):
       proven.append(finding)
@@ -125,14 +127,13 @@ package struct ReplayResult {
       contradiction.unlistedCount = line.unlistedCount
       contradictions.append(contradiction)
     // A server that logs its writes shows that the response was still waiting for one.
-    case .doubted(.undeliveredResponse)
-    where judge.group.slots[line.server]?.contains { replay.servers.lasting[$0].promises.disk.logsWrites }
+    case .doubted(.delivery)
+    where judge.group.slots[line.server]?.contains { replay.run.servers[$0].promises.disk.logsWrites }
       == true:
       break
-    case .doubted(let reason):
-      guard reason != .unrecordedRestart else { return repeatedApplies.append(line) }
-      doubtedSteps.append(DoubtedStep(step: line, reason: reason))
-      if reason == .undeliveredResponse, line.unlistedCount > 0 { mayHideFinding = true }
+    case .doubted(let needs):
+      doubts.append(line.doubted(needing: needs, withholdsVerdict: needs == .configurationAfterGap))
+      if needs == .delivery, line.unlistedCount > 0 { mayHideFinding = true }
     case .void: if line.unlistedCount > 0 { mayHideFinding = true }
     case .unknownConfiguration where judge.quorums[line.group].unrecordedChange == nil:
       conformance.unusedEvidence.note(.unknownConfiguration, server: line.server, at: line.position)

@@ -1,27 +1,11 @@
 /// The configurations that a server may be using, and the quorums in them.
 ///
 /// Raft §6 · dissertation §4.1.
-final class Configurations: EventReader {
+struct Configurations: StepReader {
   /// Older entries with configurations are not looked for in a log.
   private static let entryMaximum = 256
 
-  let current: CurrentEvent
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @ReadOnly private var group: GroupTerms
-  @ReadOnly private var quorumRecord: QuorumRecord
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    _implied = ReadOnly(wiring.state.implied)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _group = ReadOnly(wiring.state.group.record)
-    _quorumRecord = ReadOnly(wiring.state.quorumRecord)
-  }
+  let step: ReplayedStep
 
   var ofServer: ServerConfiguration { quorumRecord.servers[slot] }
 
@@ -35,9 +19,9 @@ final class Configurations: EventReader {
   /// The voters that the user has declared, if the lines show each reply that could count toward a quorum.
   var declared: ConfigurationID? {
     // Few runs declare one, and asking the record for every event is costly.
-    if symbols.run.declaredConfigurations.isEmpty { return nil }
+    guard step.hasDeclaredVoters else { return nil }
     guard let declared = quorumRecord.declaredConfiguration(of: event.group) else { return nil }
-    return recording.showsEachPromise(dialect) ? declared : nil
+    return lasting.recording.showsEachPromise(dialect) ? declared : nil
   }
 
   /// Whether the configuration in use is certain at this event.
@@ -57,7 +41,9 @@ final class Configurations: EventReader {
   }
 
   /// Whether the lines of earlier leaders, with their changes, came before this one.
-  var hasReadEarlierChanges: Bool { (dialect.isOrdered || !group.hasEarlyReceipt) && !recording.followsGap }
+  var hasReadEarlierChanges: Bool {
+    (dialect.isOrdered || !group.hasEarlyReceipt) && !lasting.recording.followsGap
+  }
 
   func backing(
     _ decision: Backing.Decision, in term: Term, by supporters: [Supporter],
@@ -73,9 +59,9 @@ final class Configurations: EventReader {
 
   /// What could still make a quorum of a backing.
   func shortfall(of backing: Backing, _ k: Int) -> PendingRefutation.Shortfall {
-    let campaign = campaigns[k]
+    let campaign = lasting.campaigns[k]
     var shortfall = PendingRefutation.Shortfall(backing: backing, slot: slot, dialect: dialect)
-    shortfall.followsGap = recording.mayHaveUnseenConfiguration
+    shortfall.followsGap = lasting.recording.mayHaveUnseenConfiguration
     var isReported = ofServer.confirmedTerm == campaign.term
     if case .commit(let index) = backing.decision {
       shortfall.possibleSupporters = campaign.possibleEnds.filter { $0.value >= index }.keys.sorted()
@@ -95,14 +81,14 @@ final class Configurations: EventReader {
   /// The entries with configurations that the server's log may hold, and whether it holds each for certain.
   var logged: [(entry: GroupMembership.Entry, isCertain: Bool)] {
     ofGroup.entries.suffix(Self.entryMaximum).compactMap { entry in
-      let isHeld = entry.index.flatMap { ownLog.contains(entry.term, at: $0) }
+      let isHeld = entry.index.flatMap { process.ownLog.contains(entry.term, at: $0) }
       return isHeld == false ? nil : (entry, isHeld == true)
     }
   }
 
   /// The latest of them; nil if the log holds none, or if that is uncertain.
   var latestLogged: GroupMembership.Entry? {
-    guard !ofGroup.entries.isEmpty, !ofGroup.hasForgottenEntries, !recording.followsGap else {
+    guard !ofGroup.entries.isEmpty, !ofGroup.hasForgottenEntries, !lasting.recording.followsGap else {
       return nil
     }
     let latest = logged.max {

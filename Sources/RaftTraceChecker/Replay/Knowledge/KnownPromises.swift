@@ -1,31 +1,17 @@
 /// Says which promises bind a server, and what proves that they were on disk.
 ///
 /// Raft Figure 2 (persistent state).
-final class KnownPromises: EventReader {
-  let current: CurrentEvent
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var promises: Promises
-  @ReadOnly private var enteredTerm: EnteredTerm?
-  @ReadOnly private var group: GroupTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    _carried = ReadOnly(wiring.state.carried)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _promises = ReadOnly(wiring.state.server.promises)
-    _enteredTerm = ReadOnly(wiring.state.process.enteredTerm)
-    _group = ReadOnly(wiring.state.group.record)
-  }
+struct KnownPromises: StepReader {
+  let step: ReplayedStep
 
   /// The number of the process that the event belongs to.
   var incarnation: UInt32 { carried.after.incarnation + (event.isStart ? 1 : 0) }
 
   /// The highest term that the server's messages prove it to have reached.
   var provenTerm: EnteredTerm? {
-    guard recording.hasEveryMessage, recording.restart != nil, let delivered = deliveredTerm,
-      delivered.value > enteredTerm?.term ?? .zero
-    else { return enteredTerm }
+    guard lasting.recording.hasEveryMessage, lasting.recording.restart != nil, let delivered = deliveredTerm,
+      delivered.value > process.enteredTerm?.term ?? .zero
+    else { return process.enteredTerm }
     return EnteredTerm(term: delivered.value, witness: delivered.witness, isFromEarlierProcess: true)
   }
 
@@ -37,12 +23,12 @@ final class KnownPromises: EventReader {
 
   /// The vote of a term by which a step is judged, with its line and the restart since then.
   func bindingVote(in term: Term) -> (vote: Promises.Vote, line: Witness, restart: Witness?)? {
-    guard let vote = promises[term], !vote.isBroken else { return nil }
+    guard let vote = lasting.promises[term], !vote.isBroken else { return nil }
     let isOfThisProcess = vote.incarnation == incarnation
     guard let line = vote.isStored && isComplete ? vote.witness : vote.response,
-      isOfThisProcess || recording.restart != nil
+      isOfThisProcess || lasting.recording.restart != nil
     else { return nil }
-    return (vote, line, isOfThisProcess ? nil : recording.restart)
+    return (vote, line, isOfThisProcess ? nil : lasting.recording.restart)
   }
 
   /// Whether the line's term is 0, which may only mean that the server has not read its disk yet.

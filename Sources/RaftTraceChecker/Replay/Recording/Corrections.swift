@@ -1,38 +1,6 @@
 /// Pairs responses with requests, and removes the fields of a message that would mislead the rules.
-final class Corrections: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownPromises: KnownPromises
-  private let roles: Roles
-  private let terms: Terms
-  @ReadOnly private var recording: ServerRecording
-  @Writable private var answered: [OpenRequest]
-  @Writable private var promises: Promises
-  @Writable @Indirect private var offered: OfferedEntries
-  @Writable private var campaigns: RecentCampaigns
-  @Writable @Indirect private var commitBounds: CommitBounds
-  @Writable @Indirect private var inputs: RecentInputs
-  @Writable private var openRequests: PendingRequests<RequestArrival>
-  @Writable @Indirect private var sentTerms: OutdatedTerms.Sender
-  @Writable private var outdatedTerms: OutdatedTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownPromises = wiring.knownPromises
-    roles = wiring.roles
-    terms = wiring.terms
-    _recording = ReadOnly(wiring.state.server.recording)
-    _answered = Writable(wiring.state.answered)
-    _promises = Writable(wiring.state.server.promises)
-    _offered = Writable(wiring.state.server.offered)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _commitBounds = Writable(wiring.state.server.commitBounds)
-    _inputs = Writable(wiring.state.process.inputs)
-    _openRequests = Writable(wiring.state.process.openRequests)
-    _sentTerms = Writable(wiring.state.process.sentTerms)
-    _outdatedTerms = Writable(wiring.state.outdatedTerms)
-  }
+struct Corrections: StepReader {
+  let step: ReplayedStep
 
   /// The event's message as the rules must see it, if that differs from the line.
   func correctedMessage() -> EventKind? {
@@ -40,9 +8,9 @@ final class Corrections: EventReader {
     case .messageSent(let message) where message.source == event.server && message.body.isChecked:
       return corrected(sent: message).map { .messageSent($0) }
     case .messageReceived(var message) where message.source != event.server && message.body.isChecked:
-      if recording.hasEveryMessage { inputs.receive(Cited(message, by: event)) }
+      if lasting.recording.hasEveryMessage { process.inputs.receive(Cited(message, by: event)) }
       if !message.body.isResponse { open(message) }
-      let isChanged = outdatedTerms.correct(received: &message, by: &sentTerms, event)
+      let isChanged = outdatedTerms.correct(received: &message, by: &process.sentTerms, event)
       return isChanged ? .messageReceived(message) : nil
     default: return nil
     }
@@ -50,38 +18,38 @@ final class Corrections: EventReader {
 
   private func open(_ message: Message) {
     let arrival = RequestArrival(
-      server: event.server, position: event.position, entered: knownPromises.provenTerm,
-      acknowledged: promises.acknowledged)
-    let untracked = openRequests.add(message, rpc: event.rpc, arrival)
-    guard !untracked.isEmpty, recording.hasEveryMessage else { return }
-    for request in untracked { offered.add(request) }
-    commitBounds.settled = max(commitBounds.settled, commitBounds.learned)
+      server: event.server, position: event.position, entered: KnownPromises(step: step).provenTerm,
+      acknowledged: lasting.promises.acknowledged)
+    let untracked = process.openRequests.add(message, rpc: event.rpc, arrival)
+    guard !untracked.isEmpty, lasting.recording.hasEveryMessage else { return }
+    for request in untracked { lasting.offered.add(request) }
+    lasting.commitBounds.settled = max(lasting.commitBounds.settled, lasting.commitBounds.learned)
   }
 
   private func corrected(sent original: Message) -> Message? {
     guard let peer = original.destination.value, peer != event.server else { return nil }
     var message = original
-    if roles.isRelayedSnapshot(original) {
+    if Roles(step: step).isRelayedSnapshot(original) {
       message.term = .unknown
       return message
     }
-    if let term = original.term.value { inputs.show(term) }
+    if let term = original.term.value { process.inputs.show(term) }
     guard original.body.isResponse else {
       let late = outdatedTerms.correct(
-        request: &message, of: &sentTerms, event, showsEveryMessage: declaresEveryMessage)
+        request: &message, of: &process.sentTerms, event, showsEveryMessage: declaresEveryMessage)
       if let late, let term = original.term.value { report(late, to: peer, in: term) }
       return message.body == original.body ? nil : message
     }
-    let open = openRequests.candidates(for: original, rpc: event.rpc)
-    openRequests.answer(with: original, rpc: event.rpc)
+    let open = process.openRequests.candidates(for: original, rpc: event.rpc)
+    process.openRequests.answer(with: original, rpc: event.rpc)
     // Without a start, an open request may be older than the trace.
-    if event.rpc != nil || recording.hasStarted { answered = open }
-    if recording.mayHaveUnseenRequest { resume(at: original) }
+    if event.rpc != nil || lasting.recording.hasStarted { answered = open }
+    if lasting.recording.mayHaveUnseenRequest { resume(at: original) }
     if answered.count == 1, original.body.type != .requestVoteResponse {
-      outdatedTerms.mixedCommits.note(original, to: answered[0], after: &sentTerms.acceptances, event)
+      outdatedTerms.mixedCommits.note(original, to: answered[0], after: &process.sentTerms.acceptances, event)
     }
     if let miss = outdatedTerms.correct(response: &message, to: answered, event) {
-      terms.checkTerm(ofResponse: original, otherwise: miss)
+      Terms(step: step).checkTerm(ofResponse: original, otherwise: miss)
     }
     return message.term == original.term ? nil : message
   }
@@ -98,9 +66,9 @@ final class Corrections: EventReader {
 
   /// A response after a gap either shows the server's term, or that it has handled a request which has no line.
   private func resume(at response: Message) {
-    guard let request = answered.last else { return promises.forgetEntries() }
+    guard let request = answered.last else { return lasting.promises.forgetEntries() }
     if response.body.isConsent {
-      campaigns.firstCountedTerm = campaigns.firstCountedTerm ?? request.term.next
+      lasting.campaigns.firstCountedTerm = lasting.campaigns.firstCountedTerm ?? request.term.next
     }
   }
 }

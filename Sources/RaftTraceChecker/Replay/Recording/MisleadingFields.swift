@@ -1,30 +1,22 @@
 /// Hides from the properties the fields of a message that the rules have put in doubt.
-final class MisleadingFields: EventReader {
-  let current: CurrentEvent
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var understated: [ServerID: Understatement]
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    _recording = ReadOnly(wiring.state.server.recording)
-    _understated = ReadOnly(wiring.state.group.understated)
-  }
+struct MisleadingFields: StepReader {
+  let step: ReplayedStep
 
   /// The event as the properties must see it, if that differs from what the rules saw.
   func withoutMisleadingFields(_ kind: EventKind) -> EventKind? {
-    guard !understated.isEmpty || kind.message?.body.type == .installSnapshotRequest,
+    guard !shared.understated.isEmpty || kind.message?.body.type == .installSnapshotRequest,
       var message = kind.message, event.isReceipt || kind.name == .messageSent
     else { return nil }
     switch message.body {
     case .requestVoteRequest(var request):
-      guard let term = understated[message.source]?.term, message.term == .known(term) else {
+      guard let term = shared.understated[message.source]?.term, message.term == .known(term) else {
         return nil
       }
       request.lastLogIndex = .unknown
       request.lastLogTerm = .unknown
       message.body = .requestVoteRequest(request)
     // Only its sender's lines show whether that server leads.
-    case .installSnapshotRequest where event.isReceipt && recording.hasEveryMessage && !isComplete:
+    case .installSnapshotRequest where event.isReceipt && lasting.recording.hasEveryMessage && !isComplete:
       message.term = .unknown
     default: return nil
     }

@@ -2,30 +2,8 @@
 ///
 /// Unlike a gap, a summary keeps the votes and acknowledgements that were counted, because an excerpt has those of each decision
 /// that it shows.
-final class SummarizedSteps: EventReader {
-  let current: CurrentEvent
-  private let leaderCommits: LeaderCommits
-  private let wholeProcess: ReplayedProcess.Cells
-  @Writable private var implied: TrackedState
-  @Writable private var promises: Promises
-  @Writable @Indirect private var offered: OfferedEntries
-  @Writable private var campaigns: RecentCampaigns
-  @Writable @Indirect private var commitBounds: CommitBounds
-  @Writable private var askedTerm: Term
-  @Writable @Indirect private var ownSnapshots: ProcessSnapshots
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    leaderCommits = wiring.leaderCommits
-    wholeProcess = wiring.state.process
-    _implied = Writable(wiring.state.implied)
-    _promises = Writable(wiring.state.server.promises)
-    _offered = Writable(wiring.state.server.offered)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _commitBounds = Writable(wiring.state.server.commitBounds)
-    _askedTerm = Writable(wiring.state.server.askedTerm)
-    _ownSnapshots = Writable(wiring.state.process.ownSnapshots)
-  }
+struct SummarizedSteps: StepReader {
+  let step: ReplayedStep
 
   func allow(for removed: RemovedSteps) {
     forgetProcess(after: removed)
@@ -34,10 +12,10 @@ final class SummarizedSteps: EventReader {
   }
 
   private func forgetProcess(after removed: RemovedSteps) {
-    wholeProcess.change { $0 = removed == .steps ? $0.afterRemovedSteps : .blank }
+    step.run.skip(removed, in: slot)
     implied.forget()
-    promises.disk.forgetProcess()
-    if removed != .steps { promises.forgetEntries() }
+    lasting.promises.disk.forgetProcess()
+    if removed != .steps { lasting.promises.forgetEntries() }
   }
 
   /// The removed requests may have brought whatever the summary shows, or leaves open.
@@ -46,24 +24,25 @@ final class SummarizedSteps: EventReader {
     let commit = state.commitIndex.value
     // Some servers show term 0 for an entry that they have compacted.
     let lastTerm = state.lastLogTerm.value.flatMap { $0 > .zero ? $0 : nil }
-    offered.addLog(endingAt: state.lastHeldIndex, term: lastTerm ?? term)
-    askedTerm = max(askedTerm, term ?? Term(.max))
-    commitBounds.settled = max(commitBounds.settled, commit ?? LogIndex(.max))
-    commitBounds.learn(commit: commit ?? LogIndex(.max), at: event.position)
-    promises.counted = nil
-    if promises.held?.term != term { promises.held = nil }
-    if promises.acknowledged?.term != term { promises.acknowledged = nil }
-    ownSnapshots.restore(through: state.snapshotIndex.value ?? .zero)
+    lasting.offered.addLog(endingAt: state.lastHeldIndex, term: lastTerm ?? term)
+    lasting.askedTerm = max(lasting.askedTerm, term ?? Term(.max))
+    lasting.commitBounds.settled = max(lasting.commitBounds.settled, commit ?? LogIndex(.max))
+    lasting.commitBounds.learn(commit: commit ?? LogIndex(.max), at: event.position)
+    lasting.promises.counted = nil
+    if lasting.promises.held?.term != term { lasting.promises.held = nil }
+    if lasting.promises.acknowledged?.term != term { lasting.promises.acknowledged = nil }
+    process.ownSnapshots.restore(through: state.snapshotIndex.value ?? .zero)
   }
 
   /// The removed replies may have won the election and the commits that the summary shows.
   private func allowForRemovedReplies() {
-    guard state.role == .known(.leader), let term = state.currentTerm.value, let k = campaigns.findOrAdd(term)
+    guard state.role == .known(.leader), let term = state.currentTerm.value,
+      let k = lasting.campaigns.findOrAdd(term)
     else { return }
-    if campaigns[k].leads == nil { campaigns[k].isWhole = false }
+    if lasting.campaigns[k].leads == nil { lasting.campaigns[k].isWhole = false }
     guard let commit = state.commitIndex.value else { return }
-    campaigns[k].checkedCommit = max(campaigns[k].checkedCommit, commit)
-    campaigns[k].committable = max(campaigns[k].committable, commit)
-    leaderCommits.noteMayHaveCommitted(commit, in: term)
+    lasting.campaigns[k].checkedCommit = max(lasting.campaigns[k].checkedCommit, commit)
+    lasting.campaigns[k].committable = max(lasting.campaigns[k].committable, commit)
+    LeaderCommits(step: step).noteMayHaveCommitted(commit, in: term)
   }
 }

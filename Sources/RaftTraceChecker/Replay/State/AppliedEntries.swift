@@ -72,7 +72,7 @@ struct AppliedCommands {
     var before: Witness
     var after: AppliedEntries.Line
     /// Nil if no line and no snapshot can be missing between them.
-    var doubt: DoubtedStep.Reason?
+    var doubt: Needs?
   }
 
   private static let window: UInt64 = 4096

@@ -161,9 +161,9 @@ struct ClaimedMatches {
 
   /// The leader's configurations, or else all servers that are shown; they only decide whether a claim was needed.
   private func configurations(at commit: Commit, in group: GroupID, _ replay: Replay) -> [Configuration] {
-    let known = replay.shared.quorums.configurations(ofSlot: commit.slot, group: Int(group.rawValue))
+    let known = replay.run.quorums.configurations(ofSlot: commit.slot, group: Int(group.rawValue))
     guard known.isEmpty else { return known.map { replay.symbols[$0] } }
-    let shown = Set(replay.groups[Int(group.rawValue)].record.slots.keys).union(links.map(\.follower))
+    let shown = Set(replay.run.groups[Int(group.rawValue)].record.slots.keys).union(links.map(\.follower))
     return [Configuration(voters: shown.sorted())]
   }
 }

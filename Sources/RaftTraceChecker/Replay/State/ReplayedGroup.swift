@@ -1,7 +1,5 @@
 /// What the lines of all servers show about one Raft group.
-struct ReplayedGroup {
-  private static let blank = ReplayedGroup()
-
+final class ReplayedGroup {
   var record = GroupTerms()
   var leaders: [RecentLeader] = []
   /// Each server's latest.
@@ -11,28 +9,17 @@ struct ReplayedGroup {
   var unwritten = UnwrittenCommits()
   /// By term; only for servers whose lines may omit messages.
   var claimedMatches: [Term: ClaimedMatches] = [:]
-}
 
-extension ReplayedGroup {
-  /// Where the rules find each part during an event.
-  final class Cells {
-    let record = Cell(blank.record)
-    let leaders = Cell(blank.leaders)
-    let understated = Cell(blank.understated)
-    let secondVotes = Cell(blank.secondVotes)
-    let appliedCommands = Cell(blank.appliedCommands)
-    let unwritten = Cell(blank.unwritten)
-    let claimedMatches = Cell(blank.claimedMatches)
-  }
-
-  mutating func exchange(with cells: Cells) {
-    cells.record.exchange(&record)
-    cells.leaders.exchange(&leaders)
-    cells.understated.exchange(&understated)
-    cells.secondVotes.exchange(&secondVotes)
-    cells.appliedCommands.exchange(&appliedCommands)
-    cells.unwritten.exchange(&unwritten)
-    cells.claimedMatches.exchange(&claimedMatches)
+  func copy() -> ReplayedGroup {
+    let copy = ReplayedGroup()
+    copy.record = record
+    copy.leaders = leaders
+    copy.understated = understated
+    copy.secondVotes = secondVotes
+    copy.appliedCommands = appliedCommands
+    copy.unwritten = unwritten
+    copy.claimedMatches = claimedMatches
+    return copy
   }
 }
 

@@ -43,35 +43,36 @@ struct UnwrittenCommits {
   /// Those that lack a quorum only if their servers log every write.
   var presumed: [Commit] = []
 
-  /// An `excuse` changes no verdict: `check --follow` announces its finding as a suspicion that later lines may withdraw.
-  func contradictions(_ replay: Replay) -> [PropertyFinding] {
+  /// `check --follow` announces a finding with a premise as a suspicion, which later lines may withdraw.
+  func contradictions(_ replay: Replay) -> [Finding] {
     func evidence(against replica: Replica) -> Witness? {
       replica.proof
-        ?? (replay.servers.lasting[replica.slot].promises.disk.logsEveryWrite ? replica.lastWrite : nil)
+        ?? (replay.run.servers[replica.slot].promises.disk.logsEveryWrite ? replica.lastWrite : nil)
     }
     let commits = (proven + presumed + open).sorted {
       ($0.backing.term, $0.index) < ($1.backing.term, $1.index)
     }
     return commits.compactMap { commit in
       let backing = commit.backing
-      let mayHaveChanged = replay.shared.quorums[backing.group].mayHaveChanged(before: backing.position)
+      let mayHaveChanged = replay.run.quorums[backing.group].mayHaveChanged(before: backing.position)
       guard
         let voters = commit.votersWithoutQuorum(replay.symbols, lacking: { evidence(against: $0) != nil }),
         !(commit.assumesConfiguration && mayHaveChanged)
       else { return nil }
       let missing = commit.replicas.compactMap(evidence)
-      let stored = voters.count { voter in backing.includes(voter) && !missing.contains { $0.server == voter }
+      let stored = RuleFault.Tally(among: voters) { voter in
+        backing.includes(voter) && !missing.contains { $0.server == voter }
       }
       // After a restart the disk may be at fault instead of the commit, and a leader cannot see its followers' disks.
       let isLeadersFault = missing.allSatisfy { $0.server == backing.server && !$0.statement.isStart }
       let isProven = commit.votersWithoutQuorum(replay.symbols) { $0.proof != nil } != nil
-      return PropertyFinding(
-        group: backing.group,
-        clash: .committedWithoutQuorum(
-          backing.server, commit.index, backing.term, acknowledgements: stored, voters: voters.count),
-        witnesses: (commit.lines + missing).sorted { $0.position < $1.position },
-        blamed: isLeadersFault ? backing.position : nil,
-        excuse: commit.assumesConfiguration ? .membershipChanged : isProven ? nil : .writesAreNotLogged)
+      var found = Finding(
+        .step(.fewCopies(commit.index, stored), by: backing.server, in: backing.term),
+        in: backing.group, (commit.lines + missing).sorted { $0.position < $1.position },
+        blaming: isLeadersFault ? backing.position : nil)
+      if commit.assumesConfiguration { found.premises.insert(.fixedVoters) }
+      if !isProven { found.premises.insert(.everyWrite) }
+      return found
     }
   }
 }

@@ -6,23 +6,17 @@ extension Findings {
     if let need = replay.conformance.unusedEvidence.compactMap({ need(after: $0, names.symbols) }).first {
       retract(facts, forWantOf: need)
     }
-    if let doubted = replay.doubtedSteps.first(where: { $0.step.rule == rule }) {
-      retract(facts, forWantOf: doubted.reason.rawValue)
+    if let doubted = replay.ownDoubts.first(where: { $0.rule == rule }) {
+      retract(facts, forWantOf: doubted.needs.evidence)
     }
     var known: Set<SourcePosition> = []
-    for found in replay.contradictions where found.clash.repeatedProperty == property {
-      if let line = found.blamed, !known.insert(line).inserted { continue }
-      var violation = Finding(
-        property: property, group: found.group, clash: found.clash, witnesses: found.witnesses,
-        firstUnexplained: found.blamed)
-      violation.unlistedCount = found.unlistedCount
-      if let reason = found.doubt {
-        if !found.clash.isVoid(names.symbols), !names.isAmbiguous(violation) {
-          doubt(violation, need: reason.rawValue)
-        }
-      } else {
+    for found in replay.contradictions where found.property == property {
+      if let line = found.firstUnexplained, !known.insert(line).inserted { continue }
+      if found.needs.isEmpty {
         names.nameless.identify(voterOf: found.clash, names.symbols)
-        violate(violation, unless: found.excuse)
+        violate(found)
+      } else if !found.clash.isVoid(names.symbols), !names.isAmbiguous(found) {
+        doubt(found, needing: found.needs)
       }
     }
   }
@@ -44,20 +38,16 @@ extension Findings {
 extension Clash {
   var repeatedProperty: PropertyKind? {
     switch self {
-    case .twoVotes: .oneVotePerTerm
-    case .voteForgotten: .voteDurable
-    case .termFell: .termMonotonic
-    case .voteForStaleLog: .voteUpToDate
+    case .step(let fault, _, _): fault.property
+    case .voteChanged: .voteDurable
     case .campaignWithoutNewTerm, .candidateVotesForOther, .logTermNotBelowCampaign: .campaignWellFormed
-    case .commitFell: .commitMonotonic
-    case .commitsOldTerm: .commitCurrentTerm
+
     case .commitBeyondLog: .commitLeLast
     case .appliedBeyondCommit: .appliedLeCommit
     case .appliedOutOfOrder: .applyInOrder
     case .acknowledgedBehindOther: .prevLogConform
     case .committedBeyondVerified: .followerCommitBound
-    case .electedWithoutQuorum: .leaderHasQuorum
-    case .committedWithoutQuorum: .commitQuorum
+
     case .durableTermLost, .durableEntriesLost: .identityStable
     default: nil
     }

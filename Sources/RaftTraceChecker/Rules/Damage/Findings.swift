@@ -23,10 +23,10 @@ struct Findings {
   var openViolation: Finding?
 
   /// The first violation that the input cannot prove.
-  private(set) var doubt: Doubt?
+  private(set) var doubt: Finding?
 
-  mutating func doubt(_ violation: @autoclosure () -> Finding, need: String) {
-    doubt = doubt ?? Doubt(violation(), need: need)
+  mutating func doubt(_ violation: @autoclosure () -> Finding, needing needs: Needs) {
+    doubt = doubt ?? violation().doubted(needing: needs)
   }
 
   func hasViolation(in group: GroupID) -> Bool { violatedGroups.contains(group) }
@@ -57,16 +57,23 @@ struct Findings {
     giveUp("the evidence did not fit into memory", wanting: UnjudgedLine.need)
   }
 
-  /// The violations that hold for the trace as it is, but that further lines could explain.
-  private(set) var excuses: [Finding: PossibleExcuse] = [:]
-
-  mutating func violate(_ violation: @autoclosure () -> Finding, unless excuse: PossibleExcuse? = nil) {
+  mutating func violate(_ violation: @autoclosure () -> Finding) {
     // What clients saw is neither void nor allowed, and its proof is costly.
     if property.isAboutClients, violationCount >= Self.violationMaximum { return countAnother() }
     let violation = violation()
     violatedGroups.insert(violation.group)
     violationCount += 1 + violation.unlistedCount
-    if sample.add(violation) { excuses[violation.alone] = excuse }
+    sample.add(violation)
+  }
+
+  /// The same findings, with a further premise for some of the violations.
+  func assuming(_ premise: Needs, where dependsOnIt: (Finding) -> Bool) -> Findings {
+    var findings = self
+    findings.sample = Findings(of: property).sample
+    for violation in violations {
+      findings.sample.add(dependsOnIt(violation) ? violation.assuming(premise) : violation)
+    }
+    return findings
   }
 
   /// Counts a violation like the last one, without its proof.

@@ -77,7 +77,7 @@ struct LeadershipClaims {
     return PropertyResult(
       kind: result.kind, status: isContested ? .notObservable : .held, facts: isContested ? 0 : stated.count,
       violationCount: 0,
-      missing: isContested ? [ServerNames.clusterNeed] : [])
+      missing: isContested ? [Needs.oneCluster.evidence] : [])
   }
 
   /// Whether a server, by its canonical name, seems to be the only one that led a term.

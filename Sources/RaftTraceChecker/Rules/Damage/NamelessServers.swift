@@ -23,12 +23,9 @@ struct NamelessServers {
   func identify(voterOf clash: Clash, _ symbols: TraceSymbols) {
     let (voter, candidates): (ServerID, [ServerID])
     switch clash {
-    case .twoVotes(let server, let a, let b, _):
+    case .step(.votesTwice(let a, let b), let server, _), .voteChanged(let server, let a, let b, _):
       voter = server
       candidates = [a, b]
-    case .voteForgotten(let server, let given, let now?, _):
-      voter = server
-      candidates = [given, now]
     case .candidateVotesForOther(let server, let votedFor?, _):
       voter = server
       candidates = [server, votedFor]

@@ -4,7 +4,6 @@ struct ServerNames {
   let nameless: NamelessServers
 
   /// The missing evidence if lines contradict each other but may come from two clusters.
-  static let clusterNeed = "whether conflicting lines belong to the same cluster"
 
   /// Whether a violation names a server that shared its name with another, so that its lines cannot be attributed.
   func isAmbiguous(_ violation: Finding) -> Bool {

@@ -32,11 +32,15 @@ struct Suspicions {
     if report.layers.contains(.facts) {
       report.rivals = claims.rivals(unreportedBy: violations, symbols)
       if !ruling.hasProof {
-        report.possibleLosses = missingEntries.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }
-          .filter(\.seemAcknowledged)
+        report.possibleLosses = missingEntries.all(in: lifetimes, symbols) {
+          claims.hasLed($1, $2, of: $0, symbols)
+        }
+        .filter(\.seemAcknowledged)
       }
     }
-    report.setbacks = regressions.unreported(by: violations, lifetimes).sorted { a, b in
+    let lateLines = report.excusedStates.lateLines
+    let setbacks = regressions.unreported(by: violations, lifetimes)
+    report.setbacks = setbacks.filter { !lateLines.contains($0.position) }.sorted { a, b in
       let first = symbols.sortingName(a.server)
       let second = symbols.sortingName(b.server)
       return first == second ? a.position < b.position : first < second

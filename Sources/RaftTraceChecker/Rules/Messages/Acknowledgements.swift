@@ -1,79 +1,36 @@
 /// A follower acknowledges what a request has verified, and only if it holds the entry before that request.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 2).
-final class Acknowledgements: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownCommits: KnownCommits
-  private let membershipInUse: MembershipInUse
-  private let peers: Peers
-  private let possibleEntries: PossibleEntries
-  private let promisedEntries: PromisedEntries
-  private let promising: Promising
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var answered: [OpenRequest]
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var commitBounds: CommitBounds
-  @ReadOnly private var handling: Handling
-  @ReadOnly private var commitState: CommitState
-  @Writable private var promises: Promises
-  @Writable @Indirect private var offered: OfferedEntries
-  @Writable @Indirect private var following: Following
-  @Writable private var logHistory: LogHistory
-  @Writable @Indirect private var ownLog: ShownLog
-  @Writable @Indirect private var appliedEntries: AppliedEntries
-  @Writable private var group: GroupTerms
-  @Writable private var otherServers: ReplayedServers
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownCommits = wiring.knownCommits
-    membershipInUse = wiring.membershipInUse
-    peers = wiring.peers
-    possibleEntries = wiring.possibleEntries
-    promisedEntries = wiring.promisedEntries
-    promising = wiring.promising
-    _implied = ReadOnly(wiring.state.implied)
-    _answered = ReadOnly(wiring.state.answered)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
-    _handling = ReadOnly(wiring.state.process.handling)
-    _commitState = ReadOnly(wiring.state.process.commitState)
-    _promises = Writable(wiring.state.server.promises)
-    _offered = Writable(wiring.state.server.offered)
-    _following = Writable(wiring.state.server.following)
-    _logHistory = Writable(wiring.state.server.logHistory)
-    _ownLog = Writable(wiring.state.process.ownLog)
-    _appliedEntries = Writable(wiring.state.process.appliedEntries)
-    _group = Writable(wiring.state.group.record)
-    _otherServers = Writable(wiring.state.otherServers)
-  }
+struct Acknowledgements: StepReader {
+  let step: ReplayedStep
+  private var peers: Peers { Peers(step: step) }
+  private var possibleEntries: PossibleEntries { PossibleEntries(step: step) }
 
   /// Compares an acknowledgement with the follower's log at each step.
   func checkAcknowledgedIndex(_ message: Message, hasOwnTerm: Bool) {
     guard message.body.isPositive == true, let index = message.body.reachedIndex,
       let term = message.term.value ?? implied.term
     else { return }
-    let isBeyondLog = hasOwnTerm && index > ownLog.last ?? index
-    if isBeyondLog { recorder.refuteSent(missOfMatch(index, verified: ownLog.last ?? .zero)) }
+    let isBeyondLog = hasOwnTerm && index > process.ownLog.last ?? index
+    if isBeyondLog { recorder.refuteSent(missOfMatch(index, verified: process.ownLog.last ?? .zero)) }
     guard !has(.acknowledgesLastIndex) else { return }
-    let requests = following.term == term ? following.acceptable : Following.Acceptable()
-    if following.term == term, index > .zero { recorder.credit(.acceptNeedsPrevious) }
-    let followsCause = hasOwnTerm && dialect.showsMessages && !handling.hasUnknownEffect
+    let requests = lasting.following.term == term ? lasting.following.acceptable : Following.Acceptable()
+    if lasting.following.term == term, index > .zero { recorder.credit(.acceptNeedsPrevious) }
+    let followsCause = hasOwnTerm && dialect.showsMessages && !process.handling.hasUnknownEffect
     if index <= requests.reach {
       if followsCause, !isBeyondLog { checkStoredAsSent(through: index, in: term) }
       return
     }
     // A stale request may be answered with the commit index.
-    let isWrong = followsCause && !(has(.acknowledgesCommitted) && index <= commitState.index ?? index)
+    let isWrong =
+      followsCause && !(has(.acknowledgesCommitted) && index <= process.commitState.index ?? index)
     guard let refusal = requests.refusals.last(where: { $0.reach == index }) else {
-      if isWrong, knownCommits.acceptable(in: term) != nil {
+      if isWrong, KnownCommits(step: step).acceptable(in: term) != nil {
         recorder.refuteSent(missOfMatch(index, verified: requests.reach))
       }
       return
     }
-    let highestCommit = state.commitIndex.value ?? refusal.last.map { max($0, commitBounds.highest) }
+    let highestCommit = state.commitIndex.value ?? refusal.last.map { max($0, lasting.commitBounds.highest) }
     guard isWrong || index > highestCommit ?? index else { return }
     let previous = refusal.previous.value
     let own: ReplayValue? = refusal.ownTerm.map { .position(LogPosition(term: $0, index: previous.index)) }
@@ -91,19 +48,21 @@ final class Acknowledgements: EventReader {
 
   /// An acknowledgement claims that the request's entries are in the log, and promises to keep them.
   private func checkStoredAsSent(through index: LogIndex, in term: Term) {
-    if let pending = handling.pending, pending.reach == index, pending.isAcceptable != false {
-      if let first = pending.accepted.firstDifference(from: ownLog, after: pending.previous) {
-        let stored = ownLog.position(at: first).map(ReplayValue.position)
-        logHistory.isWrong = true
+    if let pending = process.handling.pending, pending.reach == index, pending.isAcceptable != false {
+      if let first = pending.accepted.firstDifference(from: process.ownLog, after: pending.previous) {
+        let stored = process.ownLog.position(at: first).map(ReplayValue.position)
+        lasting.logHistory.isWrong = true
         return recorder.refuteSent(
           LogChanges.missOfStored(stored, sent: pending.accepted.position(at: first).map { .position($0) }))
       }
-      if ownLog.last == index { ownLog = pending.accepted }
+      if process.ownLog.last == index { process.ownLog = pending.accepted }
     }
-    guard index > promises.held?.index ?? .zero || promises.held?.restart != nil else { return }
-    promising.hold(
+    guard index > lasting.promises.held?.index ?? .zero || lasting.promises.held?.restart != nil else {
+      return
+    }
+    Promising(step: step).hold(
       Promises.Entry(
-        term: term, index: index, entryTerm: ownLog.knownTerm(at: index),
+        term: term, index: index, entryTerm: process.ownLog.knownTerm(at: index),
         witness: event.witness(sentStatement)))
   }
 
@@ -113,9 +72,11 @@ final class Acknowledgements: EventReader {
     guard let latest = answered.last else { return }
     // Some followers acknowledge a heartbeat without a look at their log, so only entries make a promise.
     let acceptsEntries = answered.allSatisfy { $0.term == term && $0.hasEntries }
-    promisedEntries.checkTruncation(during: latest, in: term)
-    if recording.hasEveryMessage, acceptsEntries { checkPreviousWasOffered(latest) }
-    if recording.hasEveryMessage, let match, term == following.term { checkWithinRequests(match, latest) }
+    PromisedEntries(step: step).checkTruncation(during: latest, in: term)
+    if lasting.recording.hasEveryMessage, acceptsEntries { checkPreviousWasOffered(latest) }
+    if lasting.recording.hasEveryMessage, let match, term == lasting.following.term {
+      checkWithinRequests(match, latest)
+    }
     guard acceptsEntries,
       let request = answered.lazy.compactMap(\.append).min(by: { $0.reach ?? .zero < $1.reach ?? .zero }),
       let reach = request.reach, match.mayBeAtLeast(reach)
@@ -123,17 +84,17 @@ final class Acknowledgements: EventReader {
 
     let witness = event.witness(sentStatement)
     if answered.count == 1 {
-      appliedEntries.accept(latest.line, with: witness)
-      membershipInUse.noteReplacedConfiguration(by: latest)
+      process.appliedEntries.accept(latest.line, with: witness)
+      MembershipInUse(step: step).noteReplacedConfiguration(by: latest)
     }
     let promise = Promises.Entry(
       term: term, index: reach, entryTerm: request.entry(at: reach)?.term.value,
       witness: response.matchIndex.isKnown ? witness : event.witness(.acknowledged(reach)))
-    promising.hold(promise)
-    let isKnown = promises.acknowledged.map {
+    Promising(step: step).hold(promise)
+    let isKnown = lasting.promises.acknowledged.map {
       $0.restart == nil && ($0.term, $0.index) >= (term, reach)
     }
-    if isKnown != true { promises.acknowledged = promise }
+    if isKnown != true { lasting.promises.acknowledged = promise }
   }
 
   /// A follower cannot have the preceding entry if no message has ever brought it.
@@ -152,20 +113,22 @@ final class Acknowledgements: EventReader {
     recorder.recordUnlessAlone(
       found.violating(.acknowledgedBehindOther(event.server, index, previous: previous, own: nil)),
       in: request.term)
-    for request in answered { offered.add(request.message) }
+    for request in answered { lasting.offered.add(request.message) }
   }
 
   private func checkWithinRequests(_ match: LogIndex, _ request: OpenRequest) {
     recorder.tested()
-    let term = following.term
+    let term = lasting.following.term
     // What is committed agrees with every leader, and may be older than the trace.
-    guard match > max(following.reach, commitBounds.learned), !possibleEntries.mayHaveUnseenRequest(of: term),
-      match >= min(commitBounds.firstNewIndex, group[term].lastElectedIndex?.next ?? LogIndex(.max))
+    guard match > max(lasting.following.reach, lasting.commitBounds.learned),
+      !possibleEntries.mayHaveUnseenRequest(of: term),
+      match >= min(lasting.commitBounds.firstNewIndex, group[term].lastElectedIndex?.next ?? LogIndex(.max))
     else { return }
     recorder.record(
       recorder.finding(
-        sentStatement, missOfMatch(match, verified: following.reach), because: [request.line.receipt]))
-    following.reach = match
+        sentStatement, missOfMatch(match, verified: lasting.following.reach), because: [request.line.receipt])
+    )
+    lasting.following.reach = match
   }
 
   /// Notes how much of its log a follower's reply may report, and how far it says that the log matches.
@@ -182,7 +145,9 @@ final class Acknowledgements: EventReader {
       group[event.server, term] = replies
     }
     guard !isRejection else { return }
-    if answered.isEmpty { following.matched = max(following.reach, following.matched) }
+    if answered.isEmpty {
+      lasting.following.matched = max(lasting.following.reach, lasting.following.matched)
+    }
     for request in answered {
       noteMatch(max(request.append?.reach ?? LogIndex(.max), match ?? .zero), by: request)
     }
@@ -197,15 +162,15 @@ final class Acknowledgements: EventReader {
       {
         recorder.findings.suspects[.acceptNeedsPrevious] = nil
       }
-      following.matched = max(following.matched, reach)
-      following.unfounded?.isStanding = false
+      lasting.following.matched = max(lasting.following.matched, reach)
+      lasting.following.unfounded?.isStanding = false
       return
     }
     let unfounded = UnfoundedMatch(
       group: event.group, previous: previous, request: request.line.receipt,
       response: event.witness(sentStatement),
-      matched: max(following.matched, commitBounds.settled), isStanding: answered.count == 1)
-    following.unfounded = unfounded
+      matched: max(lasting.following.matched, lasting.commitBounds.settled), isStanding: answered.count == 1)
+    lasting.following.unfounded = unfounded
     if unfounded.isStanding, request.append?.leaderCommit.value ?? .zero > unfounded.matched {
       recorder.findings.suspects[.acceptNeedsPrevious] = unfounded.finding(for: reach).refutation
     }
@@ -215,11 +180,11 @@ final class Acknowledgements: EventReader {
   func checkMatchesAreFounded(for backing: Backing, _ commit: LogIndex, _ shown: Statement) {
     let claims: [(slot: Int, match: UnfoundedMatch)] = backing.supporters.compactMap { supporter in
       guard let slot = peers.slot(of: supporter.server),
-        let match = peers.withFollowing(of: slot, { $0.unfounded })
+        let match = peers.server(in: slot).following.unfounded
       else {
         return nil
       }
-      let isOfTerm = peers.withFollowing(of: slot, { $0.term }) == backing.term
+      let isOfTerm = peers.server(in: slot).following.term == backing.term
       return isOfTerm && match.isStanding && match.matched < commit ? (slot, match) : nil
     }
     guard let first = claims.first(where: { $0.match.previous.index >= commit }) else { return }
@@ -229,11 +194,7 @@ final class Acknowledgements: EventReader {
     guard count != .reached else { return }
     recorder.recordUnlessAlone(
       first.match.finding(for: commit, effect: event.witness(shown)), in: backing.term)
-    if first.slot == slot {
-      following.unfounded?.isStanding = false
-    } else {
-      otherServers.lasting[first.slot].following.unfounded?.isStanding = false
-    }
+    peers.server(in: first.slot).following.unfounded?.isStanding = false
   }
 }
 

@@ -4,44 +4,25 @@
 ///
 /// It judges one process by its own lines. `SkippedCommands` and `DivergentCommands` compare it with its peers, and must see an entry
 /// before `appliedEntries` advances to it.
-final class Applying: EventReader {
+struct Applying: StepReader {
   private typealias Line = AppliedEntries.Line
 
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownCommits: KnownCommits
-  private let skippedCommands: SkippedCommands
-  private let divergentCommands: DivergentCommands
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var recording: ServerRecording
-  @Writable @Indirect private var ownSnapshots: ProcessSnapshots
-  @Writable @Indirect private var appliedEntries: AppliedEntries
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownCommits = wiring.knownCommits
-    skippedCommands = wiring.skippedCommands
-    divergentCommands = wiring.divergentCommands
-    _carried = ReadOnly(wiring.state.carried)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _ownSnapshots = Writable(wiring.state.process.ownSnapshots)
-    _appliedEntries = Writable(wiring.state.process.appliedEntries)
-  }
+  let step: ReplayedStep
+  private var knownCommits: KnownCommits { KnownCommits(step: step) }
 
   func apply(_ entry: LogEntry) {
     let line = (index: entry.index, witness: event.witness(.applied(entry)))
-    if entry.payload.isKnown, !dialect.isFromPrints { compareWithPeers(entry, at: line) }
+    if entry.payload.isKnown, needs.grants(.exactCommands) { compareWithPeers(entry, at: line) }
     checkFollowsCommit(line)
     checkOrder(of: line)
-    if followsEachStep { appliedEntries.current = entry.index }
+    if followsEachStep { process.appliedEntries.current = entry.index }
   }
 
   private func compareWithPeers(_ entry: LogEntry, at line: Line) {
-    skippedCommands.noteSkip(before: line)
-    guard recording.showsEachPromise(dialect) || dialect.isReadAsWritten else { return }
-    skippedCommands.checkNoPeerSkipped(line)
-    divergentCommands.compare(entry, line.witness)
+    SkippedCommands(step: step).noteSkip(before: line)
+    guard lasting.recording.showsEachPromise(dialect) || needs.suggests(.everyChange) else { return }
+    SkippedCommands(step: step).checkNoPeerSkipped(line)
+    DivergentCommands(step: step).compare(entry, line.witness)
   }
 
   // MARK: - In order
@@ -57,43 +38,43 @@ final class Applying: EventReader {
 
   /// An outdated snapshot that no entry follows is a deviation.
   func checkOrder(ofSnapshot index: LogIndex, _ witness: Witness) {
-    guard let last = appliedEntries.own, index < last.index else {
+    guard let last = process.appliedEntries.own, index < last.index else {
       return advance(toSnapshot: (index, witness))
     }
-    appliedEntries.outdatedSnapshot = witness
-    guard recording.hasEveryMessage, !isComplete else { return }
+    process.appliedEntries.outdatedSnapshot = witness
+    guard lasting.recording.hasEveryMessage, !isComplete else { return }
     let miss = missOfOrder(index, expected: last.index)
     recorder.refute(witness.statement, miss.inDoubt(), because: last.witness)
   }
 
   private func advance(toSnapshot line: Line) {
-    if appliedEntries.overtaken == nil {
-      appliedEntries.overtaken = (appliedEntries.own?.index ?? .zero).next
+    if process.appliedEntries.overtaken == nil {
+      process.appliedEntries.overtaken = (process.appliedEntries.own?.index ?? .zero).next
     }
-    let mayBeStray = appliedEntries.strays?.contains(line.index) == true
-    appliedEntries.advance(to: line, isOwn: !mayBeStray)
+    let mayBeStray = process.appliedEntries.strays?.contains(line.index) == true
+    process.appliedEntries.advance(to: line, isOwn: !mayBeStray)
   }
 
   private func checkOrder(of line: Line) {
-    let earlier = appliedEntries
+    let earlier = process.appliedEntries
     // A killed process may still apply entries after the next start, as it does with entry 3 in correct-killed-instance-applies:
     //
     //     {"event":"start","server":"n2"}
     //     {"event":"applied","server":"n2","index":3}
     //     {"event":"applied","server":"n2","index":1}
-    let isOwn = !appliedEntries.takeStray(line.index)
+    let isOwn = !process.appliedEntries.takeStray(line.index)
     // A handler may record a snapshot while the state machine is still working on the entries before it (snapshot-overtakes-applier):
     //
     //     {"event":"applied","server":"n3","index":2}
     //     {"event":"snapshotInstalled","server":"n3","index":10}
     //     {"event":"applied","server":"n3","index":3}
     let isOvertaken = line.index == earlier.overtaken && line.index <= earlier.own?.index ?? .zero
-    if isOwn { appliedEntries.overtaken = isOvertaken ? line.index.next : nil }
+    if isOwn { process.appliedEntries.overtaken = isOvertaken ? line.index.next : nil }
     let movesOwn = isOwn && !isOvertaken
-    appliedEntries.advance(to: line, isOwn: movesOwn)
+    process.appliedEntries.advance(to: line, isOwn: movesOwn)
 
-    guard recording.showsEachPromise(dialect) else {
-      if dialect.isReadAsWritten, movesOwn { doubtStepBack(to: line, after: earlier) }
+    guard lasting.recording.showsEachPromise(dialect) else {
+      if needs.suggests(.everyChange), movesOwn { doubtStepBack(to: line, after: earlier) }
       return
     }
     noteSuspect(line, after: earlier)
@@ -104,14 +85,14 @@ final class Applying: EventReader {
   /// If lines may be missing, a restart without a line would explain an index that falls.
   private func doubtStepBack(to line: Line, after earlier: AppliedEntries) {
     guard let last = earlier.own, line.index <= last.index, !earlier.hasGoneBack else { return }
-    appliedEntries.hasGoneBack = line.index < last.index
-    recorder.record(findingOfOrder(line, after: last).provided(.inDoubt(.unrecordedRestart)))
+    process.appliedEntries.hasGoneBack = line.index < last.index
+    recorder.record(findingOfOrder(line, after: last).provided(.inDoubt(.everyRestart)))
   }
 
   /// Keeps a step to any entry but the next as a suspect, which alone proves nothing.
   private func noteSuspect(_ line: Line, after earlier: AppliedEntries) {
     // A restarted service may begin from its own snapshot.
-    let mayHaveRestarted = recording.restart != nil || recording.followsGap
+    let mayHaveRestarted = lasting.recording.restart != nil || lasting.recording.followsGap
     if earlier.last == nil, mayHaveRestarted { return }
     guard line.index != (earlier.last?.index ?? .zero).next else { return }
     recorder.findings.suspects[.appliedInOrder] = findingOfOrder(line, after: earlier.last).refutation
@@ -140,7 +121,7 @@ final class Applying: EventReader {
       let miss = missOfOrder(index, expected: last.index.next)
       return recorder.refute(line.witness.statement, miss.inDoubt(), because: last.witness)
     }
-    appliedEntries.hasGoneBack = !isComplete
+    process.appliedEntries.hasGoneBack = !isComplete
     let request = earlier.outdatedRequest.flatMap { $0.index.next == index ? $0.witness : nil }
     let found = findingOfOrder(line, after: last).triggered(by: earlier.outdatedSnapshot ?? request)
     recorder.record(found.violating(.appliedOutOfOrder(event.server, index, after: last.index)))
@@ -149,8 +130,8 @@ final class Applying: EventReader {
   /// Checks that `lastApplied` never decreases, and rises only with an `applied` event if the trace has those.
   func settleApplied() {
     if isContinued, !state.lastApplied.isKnown { return }
-    let before = appliedEntries.current
-    appliedEntries.current = state.lastApplied.value
+    let before = process.appliedEntries.current
+    process.appliedEntries.current = state.lastApplied.value
     guard let before, let applied = state.lastApplied.value else { return }
     let recordsEachApply = kinds.showsApplied && kinds.showsLogs
     let risesUnrecorded = applied > before && recordsEachApply && event.name != .snapshotInstalled
@@ -167,13 +148,13 @@ final class Applying: EventReader {
 
   /// Compares an entry with the last line of a commit, if the process has written these lines in that order so far.
   private func checkFollowsCommit(_ line: Line) {
-    if let commit = knownCommits.written, line.index > commit, appliedEntries.followsCommit {
+    if let commit = knownCommits.written, line.index > commit, process.appliedEntries.followsCommit {
       let clash = Clash.appliedBeyondCommit(event.server, lastApplied: line.index, commitIndex: commit)
       let miss = missOfEarly(line.index, commit)
       let found = recorder.finding(line.witness.statement, miss, because: [knownCommits.line])
       recorder.recordAsWritten(found.violating(clash))
     }
-    appliedEntries.followsCommit = line.index <= knownCommits.written ?? .zero
+    process.appliedEntries.followsCommit = line.index <= knownCommits.written ?? .zero
   }
 
   /// Compares what the process has applied with a commit index that it shows then or later.
@@ -183,26 +164,26 @@ final class Applying: EventReader {
     if case .messageReceived(let message) = event.kind,
       case .installSnapshotRequest(let request) = message.body
     {
-      ownSnapshots.restore(through: request.snapshot.lastIncludedIndex)
+      process.ownSnapshots.restore(through: request.snapshot.lastIncludedIndex)
     }
     if let applied = state.lastApplied.value { note(lastApplied: applied) }
-    if let commit = event.shownCommit, let highest = appliedEntries.highest {
+    if let commit = event.shownCommit, let highest = process.appliedEntries.highest {
       check(highest, within: commit)
     }
     // The entry of an `applied` event is compared only with the commit indices of later lines.
     if case .applied(let entry) = event.kind, entry.index > highestApplied {
-      appliedEntries.highest = appliedEntries.last
+      process.appliedEntries.highest = process.appliedEntries.last
     }
   }
 
-  private var highestApplied: LogIndex { appliedEntries.highest?.index ?? .zero }
+  private var highestApplied: LogIndex { process.appliedEntries.highest?.index ?? .zero }
 
   private func note(lastApplied applied: LogIndex) {
-    let mayBeRecovered = !appliedEntries.isShown && appliedEntries.last == nil
-    if mayBeRecovered { ownSnapshots.restore(through: applied) }
-    appliedEntries.isShown = true
-    guard applied > max(ownSnapshots.restoredIndex, highestApplied) else { return }
-    appliedEntries.highest = (applied, event.witness(.appliedThrough(applied)))
+    let mayBeRecovered = !process.appliedEntries.isShown && process.appliedEntries.last == nil
+    if mayBeRecovered { process.ownSnapshots.restore(through: applied) }
+    process.appliedEntries.isShown = true
+    guard applied > max(process.ownSnapshots.restoredIndex, highestApplied) else { return }
+    process.appliedEntries.highest = (applied, event.witness(.appliedThrough(applied)))
   }
 
   private func check(_ applied: Line, within commit: LogIndex) {

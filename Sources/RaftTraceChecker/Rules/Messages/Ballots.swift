@@ -3,32 +3,8 @@ import SafetyRules
 /// A server casts one vote per term, for a candidate that asked.
 ///
 /// Raft §5.2 and Figure 2 (RequestVote RPC). `OneVote` decides whether a vote may follow another.
-final class Ballots: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let electionRestriction: ElectionRestriction
-  private let missingSteps: MissingSteps
-  private let peers: Peers
-  @ReadOnly private var handling: Handling
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @Writable private var implied: TrackedState
-  @Writable private var promises: Promises
-  @Writable private var lastLines: LastLines
-  @Writable private var voting: Voting
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    electionRestriction = wiring.electionRestriction
-    missingSteps = wiring.missingSteps
-    peers = wiring.peers
-    _handling = ReadOnly(wiring.state.process.handling)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _implied = Writable(wiring.state.implied)
-    _promises = Writable(wiring.state.server.promises)
-    _lastLines = Writable(wiring.state.process.lastLines)
-    _voting = Writable(wiring.state.process.voting)
-  }
+struct Ballots: StepReader {
+  let step: ReplayedStep
 
   /// Takes in a response that grants the vote of the server's current term.
   func grant(to candidate: ServerID) {
@@ -38,37 +14,39 @@ final class Ballots: EventReader {
     }
     if OneVote.judge(vote: candidate, after: vote) == .contradicted {
       let miss = NearMiss(of: .grantNeedsVote, expected: .server(vote), found: .server(candidate))
-      recorder.refute(sentStatement, miss, because: lastLines.vote, handling.receipt)
+      recorder.refute(sentStatement, miss, because: process.lastLines.vote, process.handling.receipt)
     }
     implied.cast(Ballot(term: term, candidate: candidate))
   }
 
-  func cast(_ ballot: Ballot, _ statement: Statement, unless step: LoggedStep = .restart) {
+  func cast(_ ballot: Ballot, _ statement: Statement, unless missing: LoggedStep = .restart) {
     if implied.vote == .known(nil), let candidate = ballot.candidate {
       recorder.refute(
-        statement, missOfFirstVote(for: candidate, in: ballot.term), because: handling.receipt, lastLines.log,
-        lastLines.role)
+        statement, missOfFirstVote(for: candidate, in: ballot.term), because: process.handling.receipt,
+        process.lastLines.log,
+        process.lastLines.role)
     }
-    let followsShownVote = isState && promises[ballot.term]?.isShown != false
+    let followsShownVote = isState && lasting.promises[ballot.term]?.isShown != false
     if !followsShownVote {
-      checkKept(ballot, statement, unless: MissingStep(step), request: handling.receipt)
+      checkKept(ballot, statement, unless: MissingStep(missing), request: process.handling.receipt)
     }
     implied.cast(ballot)
-    if ballot.candidate == event.server { voting.ownVoteTerm = ballot.term }
-    lastLines.vote = event.witness(statement)
+    if ballot.candidate == event.server { process.voting.ownVoteTerm = ballot.term }
+    process.lastLines.vote = event.witness(statement)
   }
 
-  /// Rejects a ballot that differs from the term's known vote; `step` would explain it if it had a line.
+  /// Rejects a ballot that differs from the term's known vote; `missing` would explain it if it had a line.
   func checkKept(
-    _ ballot: Ballot, _ statement: Statement, unless step: MissingStep, request: Witness?
+    _ ballot: Ballot, _ statement: Statement, unless missing: MissingStep, request: Witness?
   ) {
     guard let known = implied.lastVote?.value else { return }
     recorder.tested()
     guard known.term == ballot.term, let given = known.candidate,
       let miss = missOfChange(from: given, to: ballot.candidate)
     else { return }
-    missingSteps.reject(statement, miss, lacking: step, because: [lastLines.vote, request])
-    if implied.isExact { promises[ballot.term]?.isBroken = true }
+    MissingSteps(step: step).reject(
+      statement, miss, lacking: missing, because: [process.lastLines.vote, request])
+    if implied.isExact { lasting.promises[ballot.term]?.isBroken = true }
   }
 
   static func missOfUnaskedVote(expected: ReplayValue?, for candidate: ServerID?) -> NearMiss {
@@ -87,22 +65,24 @@ final class Ballots: EventReader {
       guard kinds.showsRoles, let role = implied.role, role.isPassive, !has(.asksItself) else { return nil }
       return NearMiss(of: .ownVoteInCampaign, expected: .role(.candidate), found: .role(role))
     }
-    let own = ownLog.lastEntry
+    let own = process.ownLog.lastEntry
     if dialect.showsMessages {
-      if handling.mayFollowUnseenCause { return nil }
-      let cause = handling.cause?.value
+      if process.handling.mayFollowUnseenCause { return nil }
+      let cause = process.handling.cause?.value
       let asker = cause?.body.type == .requestVoteRequest ? cause?.source : nil
       return missOfRequest(
         Ballot(term: cause?.term.value ?? term, candidate: asker), for: candidate, in: term)
-        ?? electionRestriction.missOfLog(cause?.body.candidateLog, own)
+        ?? ElectionRestriction(step: step).missOfLog(cause?.body.candidateLog, own)
     }
     if case .voteDecided(let decision) = event.kind,
-      let miss = electionRestriction.missOfLog(decision.lastLog.value, own)
+      let miss = ElectionRestriction(step: step).missOfLog(decision.lastLog.value, own)
     {
       return miss
     }
     // Without messages, the candidate's own lines must show a campaign in the term.
-    guard let reached = peers.peer(candidate)?.term, reached < term, kinds.showsRoles else { return nil }
+    guard let reached = Peers(step: step).peer(candidate)?.term, reached < term, kinds.showsRoles else {
+      return nil
+    }
     return missOfRequest(Ballot(term: term), for: candidate, in: term)
   }
 

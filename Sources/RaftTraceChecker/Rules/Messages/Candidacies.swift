@@ -1,38 +1,8 @@
 /// A candidate campaigns in a term that is new to it, votes for itself, and has no entry of that term.
 ///
 /// Raft §5.2 and Figure 2 (Candidates). If lines may be missing, the new term need not be the old one plus one.
-final class Candidacies: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let ballots: Ballots
-  private let handovers: Handovers
-  private let missingSteps: MissingSteps
-  private let transitions: Transitions
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var handling: Handling
-  @Writable private var campaigns: RecentCampaigns
-  @Writable private var bootstrapIndex: LogIndex
-  @Writable private var lastLines: LastLines
-  @Writable private var roleHistory: RoleHistory
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    ballots = wiring.ballots
-    handovers = wiring.handovers
-    missingSteps = wiring.missingSteps
-    transitions = wiring.transitions
-    _carried = ReadOnly(wiring.state.carried)
-    _implied = ReadOnly(wiring.state.implied)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _handling = ReadOnly(wiring.state.process.handling)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _bootstrapIndex = Writable(wiring.state.server.bootstrapIndex)
-    _lastLines = Writable(wiring.state.process.lastLines)
-    _roleHistory = Writable(wiring.state.process.roleHistory)
-  }
+struct Candidacies: StepReader {
+  let step: ReplayedStep
 
   static func missOfCampaign(from term: Term, in shown: Term) -> NearMiss {
     NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
@@ -56,26 +26,28 @@ final class Candidacies: EventReader {
     let isCandidate = implied.isExact && event.shownRole == .candidate
     if isCandidate { checkIsNoLeader(.becameCandidate(shown)) }
     if implied.isExact {
-      handovers.checkIsVoter(of: implied.configuration, .becameCandidate(shown), because: lastLines.role)
+      Handovers(step: step).checkIsVoter(
+        of: implied.configuration, .becameCandidate(shown), because: process.lastLines.role)
     }
-    transitions.enter(shown, hasNoVote: implied.term != nil, role: isCandidate ? .candidate : nil)
+    Transitions(step: step).enter(shown, hasNoVote: implied.term != nil, role: isCandidate ? .candidate : nil)
     if implied.isExact { noteWholeCampaign(in: shown) }
     guard isCandidate else { return }
-    lastLines.role = event.witness(.becameCandidate(shown))
+    process.lastLines.role = event.witness(.becameCandidate(shown))
     beginElection(shown)
   }
 
   private func checkSkipsNoTerm(from term: Term, to shown: Term) {
     guard shown != term.next, !mayFollowLastMessage(shown), showsEachTerm else { return }
     let miss = Self.missOfCampaign(from: term, in: shown)
-    missingSteps.reject(
+    MissingSteps(step: step).reject(
       .becameCandidate(shown), miss.harmless(if: event.shownRole != .leader),
-      lacking: MissingStep(.termChange, term: shown.previous), because: [lastLines.term, handling.receipt])
+      lacking: MissingStep(.termChange, term: shown.previous),
+      because: [process.lastLines.term, process.handling.receipt])
   }
 
   /// The campaign may also follow the term of the last message, which can be any term if it is not shown.
   private func mayFollowLastMessage(_ shown: Term) -> Bool {
-    guard let message = handling.cause else { return false }
+    guard let message = process.handling.cause else { return false }
     return (message.value.term.value?.next).mayEqual(shown)
   }
 
@@ -88,12 +60,12 @@ final class Candidacies: EventReader {
   func beginElection(_ term: Term) {
     guard event.isRoleChange, isAfter else { return }
     if impliesOwnVote {
-      ballots.cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
+      Ballots(step: step).cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
     }
     let showsEachVote = implied.isExact || implied.logged.contains(.voteResponse)
     guard showsEachVote else { return }
-    if !implied.isExact, !recording.hasEveryMessage { campaigns.all = [] }
-    roleHistory.election = implied.known(term)
+    if !implied.isExact, !lasting.recording.hasEveryMessage { lasting.campaigns.all = [] }
+    process.roleHistory.election = implied.known(term)
     noteWholeCampaign(in: term)
   }
 
@@ -104,7 +76,7 @@ final class Candidacies: EventReader {
   }
 
   private func noteWholeCampaign(in term: Term) {
-    if let k = campaigns.findOrAdd(term) { campaigns[k].isWhole = true }
+    if let k = lasting.campaigns.findOrAdd(term) { lasting.campaigns[k].isWhole = true }
   }
 
   /// A leader steps down before it campaigns, which can be checked only if that step would have a line.
@@ -116,8 +88,9 @@ final class Candidacies: EventReader {
     guard role.value == .leader else { return }
     let miss = NearMiss(
       of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))
-    missingSteps.reject(
-      shown, miss, lacking: MissingStep(.becomeFollower), because: [lastLines.role, handling.receipt])
+    MissingSteps(step: step).reject(
+      shown, miss, lacking: MissingStep(.becomeFollower),
+      because: [process.lastLines.role, process.handling.receipt])
   }
 
   // MARK: - What a candidate's lines show
@@ -125,7 +98,7 @@ final class Candidacies: EventReader {
   /// Checks each vote request, and the first state of a candidate in its term; these checks hold even if lines are missing.
   func checkCandidate() {
     if state.currentTerm == .known(.zero), let last = state.lastLogIndex.value {
-      bootstrapIndex = max(bootstrapIndex, last)
+      lasting.bootstrapIndex = max(lasting.bootstrapIndex, last)
     }
     if case .messageSent(let message) = event.kind, message.body.type == .requestVoteRequest {
       checkVoteRequest()
@@ -143,9 +116,7 @@ final class Candidacies: EventReader {
     let roleInTerm = carried.after.assumedRole.flatMap { $0.value.term == term ? $0 : nil }
     let earlier = event.isStart ? nil : roleInTerm
     guard earlier?.value.role != .candidate else { return }
-    // Any other state may be that of a pre-candidate.
-    let beginsCampaign = carried.after.term.isKnownBelow(term) && state.votedFor == .known(event.server)
-    guard beginsCampaign || !isState else { return }
+    guard !isState || beginsCampaign(in: term) else { return }
     recorder.credit(.candidateRaisesTerm)
     if let earlier, earlier.value.role != .preCandidate {
       recorder.violate(
@@ -153,6 +124,14 @@ final class Candidacies: EventReader {
     }
     checkVotesForItself(in: term)
     checkLogIsOlder(state.logEnd, than: term)
+  }
+
+  /// Whether a candidate's state cannot be that of a pre-candidate, which keeps its term and its vote (dissertation §9.6).
+  private func beginsCampaign(in term: Term) -> Bool {
+    guard carried.after.term.isKnownBelow(term), case .known(let vote?) = state.votedFor else { return false }
+    if vote == event.server { return true }
+    // If a state may be missing, the server may have voted as a follower of the new term, and then begun a pre-vote.
+    return followsEachStep && implied.isExact && lasting.promises.shownVote?.mayBeLeftover == false
   }
 
   private func checkVotesForItself(in term: Term) {
@@ -164,7 +143,8 @@ final class Candidacies: EventReader {
   private func checkLogIsOlder(_ end: LogEnd, than term: Term) {
     // A bootstrap writes entries of term 1 without an election, and the lines that show it may be missing.
     guard let last = end.term.value, last >= term, last != Term(1) else { return }
-    let isFromBootstrap = bootstrapIndex > .zero && end.index.value.mayBeAtMost(bootstrapIndex)
+    let isFromBootstrap =
+      lasting.bootstrapIndex > .zero && end.index.value.mayBeAtMost(lasting.bootstrapIndex)
     guard !isFromBootstrap else { return }
     recorder.violate(.logTermNotBelowCampaign(event.server, term, lastLogTerm: last), candidacy(in: term))
   }

@@ -1,36 +1,19 @@
 /// An acknowledgement that arrives, and each copy that a commit counts, is on disk.
 ///
 /// Raft Figure 2 (persistent state) · dissertation §10.2.1.
-final class DiskWrites: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let configurations: Configurations
-  private let peers: Peers
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly private var group: GroupTerms
-  @Writable private var promises: Promises
-  @Writable private var unwritten: UnwrittenCommits
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    configurations = wiring.configurations
-    peers = wiring.peers
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _group = ReadOnly(wiring.state.group.record)
-    _promises = Writable(wiring.state.server.promises)
-    _unwritten = Writable(wiring.state.group.unwritten)
-  }
+struct DiskWrites: StepReader {
+  let step: ReplayedStep
+  private var peers: Peers { Peers(step: step) }
 
   /// An acknowledgement may be logged while it waits for its write, but must not arrive before it.
   func checkStored(through index: LogIndex, by follower: ServerID, in term: Term, _ delivery: Witness) {
     guard isComplete, let slot = peers.slot(of: follower),
-      let limit = peers.withPromises(of: slot, { $0.disk.limit }),
-      limit.index < index, let promise = peers.withPromises(of: slot, { $0.held })
+      let limit = peers.server(in: slot).promises.disk.limit,
+      limit.index < index, let promise = peers.server(in: slot).promises.held
     else { return }
     let isStanding = promise.term == term && promise.kind == .acknowledged && promise.restart == nil
-    guard isStanding, promise.index >= index, peers.withFollowing(of: slot, { $0.term }) == term,
-      !peers.withPromises(of: slot, { $0.disk.hasUnloggedWrite })
+    guard isStanding, promise.index >= index, peers.server(in: slot).following.term == term,
+      !peers.server(in: slot).promises.disk.hasUnloggedWrite
     else { return }
     let miss = NearMiss(of: .acknowledgesOnlyStored, expected: .index(limit.index), found: .index(index))
     let accepted = peers.acceptedRequests(of: slot)
@@ -48,30 +31,30 @@ final class DiskWrites: EventReader {
     let replicas = counted.compactMap { server -> UnwrittenCommits.Replica? in
       let isComparable = !dialect.reusesIdentities && group.slots[server]?.count == 1
       guard let slot = server == event.server ? slot : isComparable ? peers.slot(of: server) : nil,
-        peers.withRecording(of: slot, { $0.key?.file }) == event.position.file
+        peers.server(in: slot).recording.key?.file == event.position.file
       else { return nil }
-      let limit = peers.withPromises(of: slot, { $0.disk.limit })
+      let limit = peers.server(in: slot).promises.disk.limit
       return limit?.index ?? .zero < index
         ? .init(server: server, slot: slot, lastWrite: limit?.witness) : nil
     }
     let commit = UnwrittenCommits.Commit(
       backing: backing, index: index,
-      lines: [campaigns[k].leads, event.witness(ofCommit: index)].compactMap(\.self),
-      assumesConfiguration: !configurations.isCertain, replicas: replicas)
+      lines: [lasting.campaigns[k].leads, event.witness(ofCommit: index)].compactMap(\.self),
+      assumesConfiguration: !Configurations(step: step).isCertain, replicas: replicas)
     guard commit.votersWithoutQuorum(symbols, lacking: { _ in true }) != nil else { return }
-    unwritten.open.append(commit)
-    if unwritten.open.count > UnwrittenCommits.openMaximum { close(0) }
+    shared.unwritten.open.append(commit)
+    if shared.unwritten.open.count > UnwrittenCommits.openMaximum { close(0) }
   }
 
   func followDisk() {
-    promises.disk.consider(event)
-    for i in unwritten.open.indices.reversed() {
-      guard let k = unwritten.open[i].replicas.firstIndex(where: { $0.slot == slot && $0.isWatched })
+    lasting.promises.disk.consider(event)
+    for i in shared.unwritten.open.indices.reversed() {
+      guard let k = shared.unwritten.open[i].replicas.firstIndex(where: { $0.slot == slot && $0.isWatched })
       else { continue }
-      let index = unwritten.open[i].index
-      let term = unwritten.open[i].backing.term
-      examine(&unwritten.open[i].replicas[k], for: index, of: term)
-      if !unwritten.open[i].replicas.contains(where: \.isWatched) { close(i) }
+      let index = shared.unwritten.open[i].index
+      let term = shared.unwritten.open[i].backing.term
+      examine(&shared.unwritten.open[i].replicas[k], for: index, of: term)
+      if !shared.unwritten.open[i].replicas.contains(where: \.isWatched) { close(i) }
     }
   }
 
@@ -80,7 +63,7 @@ final class DiskWrites: EventReader {
     if event.isStart {
       // A last index of 0 alone could hide a snapshot, but not if the server logs writes and has logged none.
       let isEmpty =
-        state.lastLogIndex == .known(.zero) && replica.lastWrite != nil && promises.disk.logsWrites
+        state.lastLogIndex == .known(.zero) && replica.lastWrite != nil && lasting.promises.disk.logsWrites
       // A server that starts in term 0 may have been wiped, which is a different fault.
       let hasDisk = state.currentTerm.value.isKnownAbove(.zero)
       if hasDisk, event.recoveredIndex.map({ $0 < index }) ?? isEmpty { replica.proof = event.startWitness }
@@ -94,19 +77,19 @@ final class DiskWrites: EventReader {
   }
 
   private func close(_ i: Int) {
-    let commit = unwritten.open.remove(at: i)
+    let commit = shared.unwritten.open.remove(at: i)
     let mayLack = { [self] (replica: UnwrittenCommits.Replica) in
       replica.proof != nil
-        || replica.lastWrite != nil && !peers.withPromises(of: replica.slot, { $0.disk.hasUnloggedWrite })
+        || replica.lastWrite != nil && !peers.server(in: replica.slot).promises.disk.hasUnloggedWrite
     }
     if commit.votersWithoutQuorum(symbols, lacking: { $0.proof != nil }) != nil {
-      if unwritten.proven.count < UnwrittenCommits.closedMaximum {
-        unwritten.proven.append(commit)
+      if shared.unwritten.proven.count < UnwrittenCommits.closedMaximum {
+        shared.unwritten.proven.append(commit)
       }
-    } else if unwritten.presumed.count < UnwrittenCommits.closedMaximum,
+    } else if shared.unwritten.presumed.count < UnwrittenCommits.closedMaximum,
       commit.votersWithoutQuorum(symbols, lacking: mayLack) != nil
     {
-      unwritten.presumed.append(commit)
+      shared.unwritten.presumed.append(commit)
     }
   }
 }

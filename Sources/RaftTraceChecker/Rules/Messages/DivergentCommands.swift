@@ -4,43 +4,21 @@
 ///
 /// Each applied command may have a suspect, a step of its server that looks wrong. An apply may be logged late, and a service may number
 /// its commands without the no-op entries, so a suspect must never be reported before two commands differ.
-final class DivergentCommands: EventReader {
+struct DivergentCommands: StepReader {
   private typealias Command = AppliedCommands.Command
 
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownCommits: KnownCommits
-  private let possibleEntries: PossibleEntries
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var following: Following
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly @Indirect private var commitBounds: CommitBounds
-  @ReadOnly @Indirect private var appliedEntries: AppliedEntries
-  @Writable private var appliedCommands: AppliedCommands
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownCommits = wiring.knownCommits
-    possibleEntries = wiring.possibleEntries
-    _recording = ReadOnly(wiring.state.server.recording)
-    _following = ReadOnly(wiring.state.server.following)
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
-    _appliedEntries = ReadOnly(wiring.state.process.appliedEntries)
-    _appliedCommands = Writable(wiring.state.group.appliedCommands)
-  }
+  let step: ReplayedStep
 
   /// Keeps the first command at an index, and compares the later ones with it until the group first diverges.
   func compare(_ entry: LogEntry, _ witness: Witness) {
     let place = AppliedCommands.place(of: entry.index)
-    guard let first = appliedCommands.commands[place], first.entry.index >= entry.index else {
-      appliedCommands.commands[place] = command(entry, witness)
+    guard let first = shared.appliedCommands.commands[place], first.entry.index >= entry.index else {
+      shared.appliedCommands.commands[place] = command(entry, witness)
       return
     }
     let differs = first.entry.index == entry.index && first.entry.payload != entry.payload
-    guard differs, !appliedCommands.hasDiverged else { return }
-    appliedCommands.hasDiverged = true
+    guard differs, !shared.appliedCommands.hasDiverged else { return }
+    shared.appliedCommands.hasDiverged = true
     blameOne(of: first, command(entry, witness))
   }
 
@@ -54,15 +32,16 @@ final class DivergentCommands: EventReader {
     var found = blamed.suspect[0]
     let position = found.refutation.position
     found.refutation.causes += [first.witness, second.witness].filter { $0.position != position }
-    recorder.recordUnlessAlone(found, in: following.term)
+    recorder.recordUnlessAlone(found, in: lasting.following.term)
   }
 
   /// An applied entry with the step of a follower by which it may differ from its leader's.
   private func command(_ entry: LogEntry, _ witness: Witness) -> Command {
     var command = Command(entry: entry, witness: witness, suspect: [])
-    let term = following.term
+    let term = lasting.following.term
     guard showsEachRequest(of: term), !hasLed(since: term) else { return command }
-    for (request, response) in appliedEntries.accepted.reversed() where request.value.term == .known(term) {
+    for (request, response) in process.appliedEntries.accepted.reversed()
+    where request.value.term == .known(term) {
       guard let sent = request.value.body.append?.entry(at: entry.index)?.payload else { continue }
       if !sent.agrees(with: entry.payload) {
         command.sent = sent
@@ -75,11 +54,13 @@ final class DivergentCommands: EventReader {
   }
 
   private func showsEachRequest(of term: Term) -> Bool {
-    recording.hasEveryMessage && !possibleEntries.mayHaveUnseenRequest(of: term)
+    lasting.recording.hasEveryMessage && !PossibleEntries(step: step).mayHaveUnseenRequest(of: term)
   }
 
   private func hasLed(since term: Term) -> Bool {
-    campaigns.all.indices.contains { campaigns[$0].term >= term && campaigns[$0].leads != nil }
+    lasting.campaigns.all.indices.contains {
+      lasting.campaigns[$0].term >= term && lasting.campaigns[$0].leads != nil
+    }
   }
 
   /// The follower accepted a request, but applied another command than the one in it.
@@ -96,17 +77,17 @@ final class DivergentCommands: EventReader {
 
   /// The follower applied an entry that no request allowed it to commit.
   private func findingOfEarlyCommit(_ index: LogIndex, _ witness: Witness) -> PendingRefutation? {
-    let bound = knownCommits.asFollower
-    guard index > max(bound, knownCommits.asLeader) else { return nil }
-    if let unfounded = following.unfounded, unfounded.previous.index >= index {
+    let bound = KnownCommits(step: step).asFollower
+    guard index > max(bound, KnownCommits(step: step).asLeader) else { return nil }
+    if let unfounded = lasting.following.unfounded, unfounded.previous.index >= index {
       return unfounded.finding(for: index)
     }
-    if index <= following.leaderCommit {
+    if index <= lasting.following.leaderCommit {
       let miss = CommitIndex.missOfBound(bound, index, isAnnounced: true)
-      return recorder.finding(witness.statement, miss).triggered(by: following.commitRequest?.receipt)
+      return recorder.finding(witness.statement, miss).triggered(by: lasting.following.commitRequest?.receipt)
     }
-    guard index >= commitBounds.firstNewIndex else { return nil }
-    let miss = CommitIndex.missOfBound(following.leaderCommit, index, isAnnounced: false)
+    guard index >= lasting.commitBounds.firstNewIndex else { return nil }
+    let miss = CommitIndex.missOfBound(lasting.following.leaderCommit, index, isAnnounced: false)
     return recorder.finding(witness.statement, miss)
   }
 }

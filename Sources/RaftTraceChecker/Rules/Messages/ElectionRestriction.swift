@@ -8,26 +8,8 @@ import SafetyRules
 ///
 /// The voter's log is known from the line of the decision, from its earlier steps, or from what it has acknowledged. A reply may be
 /// sent late, so the log on its line counts only in a complete trace.
-final class ElectionRestriction: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownPromises: KnownPromises
-  private let misleadingFields: MisleadingFields
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var promises: Promises
-  @ReadOnly private var understated: [ServerID: Understatement]
-  @Writable @Indirect private var comparedLogs: ComparedLogs?
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownPromises = wiring.knownPromises
-    misleadingFields = wiring.misleadingFields
-    _carried = ReadOnly(wiring.state.carried)
-    _promises = ReadOnly(wiring.state.server.promises)
-    _understated = ReadOnly(wiring.state.group.understated)
-    _comparedLogs = Writable(wiring.state.process.comparedLogs)
-  }
+struct ElectionRestriction: StepReader {
+  let step: ReplayedStep
 
   private var comparesEnds: Bool { !has(.comparesCommittableLogs) }
 
@@ -42,13 +24,13 @@ final class ElectionRestriction: EventReader {
   func compareLogsAtVote() {
     switch event.kind {
     case .messageReceived(let message) where message.body.type == .requestVoteRequest:
-      let isMisleading = misleadingFields.withoutMisleadingFields(event.kind) != nil
-      comparedLogs = isMisleading ? nil : logsOnLine
+      let isMisleading = MisleadingFields(step: step).withoutMisleadingFields(event.kind) != nil
+      process.comparedLogs = isMisleading ? nil : logsOnLine
     case .messageReceived where event.message?.body.isReplication == true, .entriesAppended, .logTruncated,
       .snapshotInstalled:
-      if comparedLogs != nil { comparedLogs = nil }
+      if process.comparedLogs != nil { process.comparedLogs = nil }
     case .messageSent(let reply) where reply.body.type == .requestVoteResponse:
-      guard reply.body.isPositive == true, let logs = comparedLogs else { return }
+      guard reply.body.isPositive == true, let logs = process.comparedLogs else { return }
       let isAnswer =
         reply.destination == .known(logs.candidate.candidate) && reply.term == .known(logs.candidate.term)
       // In a later term, an earlier vote is only being repeated.
@@ -93,34 +75,34 @@ final class ElectionRestriction: EventReader {
 
     let asked = Cited(request, at: logs.position, of: event.server)
     recorder.violate(
-      .voteForStaleLog(
-        voter: event.server, candidate: request.candidate, candidateLog: request.end, voterLog: own),
+      .step(
+        .votesForStaleLog(candidate: request.candidate, request.end, own: own), by: event.server,
+        in: request.term),
       asked.witness(.candidateLog(candidate: request.candidate, request.term, request.end)),
       origin ?? (own == logs.voter ? asked.witness(.logEnd(own)) : event.witness(.logEnd(own))),
-      event.witness(.voted(candidate: request.candidate, request.term)), restsOnWriting: restsOnWriting)
+      event.witness(.voted(candidate: request.candidate, request.term)),
+      assuming: restsOnWriting ? .everyChange : [])
   }
 
   func checkHeldEntry(
     against end: LogPosition, of candidate: ServerID, in term: Term, _ request: Witness
   ) {
-    guard let held = promises.held, held.term < term, held.entryTerm != nil else { return }
+    guard let held = lasting.promises.held, held.term < term, held.entryTerm != nil else { return }
     recorder.tested(.voteLogUpToDate)
     guard let miss = missOfLog(end, held.position) else { return }
-    let condition = knownPromises.storage(of: held, through: held.index)
+    let condition = KnownPromises(step: step).storage(of: held, through: held.index)
     let understatement = condition == nil ? blameUnderstatement(of: candidate, in: term) : nil
     // Messages show an entry that the voter has, but not where its log ends.
-    let clash = Clash.voteForStaleLog(
-      voter: event.server, candidate: candidate,
-      candidateLog: LogEnd(index: .known(end.index), term: .known(end.term)),
-      voterLog: LogEnd(index: .unknown, term: .unknown))
+    let fault = RuleFault.votesForStaleLog(
+      candidate: candidate, LogEnd(end), own: LogEnd(index: .unknown, term: .unknown))
     let found = recorder.finding(
       sentStatement, miss, because: [held.witness, understatement, held.restart, request])
-    recorder.record(found.provided(condition).violating(clash))
+    recorder.record(found.provided(condition).violating(.step(fault, by: event.server, in: term)))
   }
 
   /// Blames a candidate's understated log together with a vote that only it makes wrong, and returns its request.
   private func blameUnderstatement(of candidate: ServerID, in term: Term) -> Witness? {
-    guard let claim = understated[candidate], claim.term == term else { return nil }
+    guard let claim = shared.understated[candidate], claim.term == term else { return nil }
     let request = claim.request
     if !recorder.findings.hasFinding(at: request.position) {
       recorder.record(PendingRefutation(refutation: request))

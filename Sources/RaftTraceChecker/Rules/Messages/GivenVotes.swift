@@ -3,46 +3,31 @@ import SafetyRules
 /// Enters each vote into its server's promises, and reports what two of them prove whatever lines are missing.
 ///
 /// Raft §5.2 and Figure 2. A crash may lose a vote that is not proven to be stored, because it may never have been sent.
-final class GivenVotes: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownPromises: KnownPromises
-  @Writable private var promises: Promises
-  @Writable private var voting: Voting
-  @Writable private var group: GroupTerms
-  @Writable private var secondVotes: SecondVotes
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownPromises = wiring.knownPromises
-    _promises = Writable(wiring.state.server.promises)
-    _voting = Writable(wiring.state.process.voting)
-    _group = Writable(wiring.state.group.record)
-    _secondVotes = Writable(wiring.state.group.secondVotes)
-  }
+struct GivenVotes: StepReader {
+  let step: ReplayedStep
+  private var knownPromises: KnownPromises { KnownPromises(step: step) }
 
   /// Gives up a shown vote when the next state has another value, because `PromiseJudge` judges that step.
   func followShownVote() {
     guard isState || event.isStart || event.summarizes != nil else { return }
     guard case .known(let vote) = state.votedFor, let term = state.currentTerm.value else {
-      if event.isStart { promises.shownVote = nil }
+      if event.isStart { lasting.promises.shownVote = nil }
       return
     }
-    let earlier = promises.shownVote
+    let earlier = lasting.promises.shownVote
     let keepsTerm = earlier?.term == term
     let keepsValue = earlier?.candidate == vote
-    if isState, keepsTerm, !keepsValue, earlier?.candidate != nil, promises[term]?.isShown == true {
-      promises[term] = nil
+    if isState, keepsTerm, !keepsValue, earlier?.candidate != nil, lasting.promises[term]?.isShown == true {
+      lasting.promises[term] = nil
     }
     let isOwn = vote == event.server && event.shownRole?.isActive == true
     let isFromOtherTerm = !keepsTerm || earlier?.mayBeLeftover == true
     let mayBeLeftover = vote != nil && keepsValue && isFromOtherTerm && !isOwn
-    promises.shownVote = Promises.ShownVote(term: term, candidate: vote, mayBeLeftover: mayBeLeftover)
+    lasting.promises.shownVote = Promises.ShownVote(term: term, candidate: vote, mayBeLeftover: mayBeLeftover)
   }
 
   func followVotes() {
-    if isState, promises.shownVote?.mayBeLeftover == true { return recorder.credit(.voteIsKept) }
+    if isState, lasting.promises.shownVote?.mayBeLeftover == true { return recorder.credit(.voteIsKept) }
     let votes = event.ownVotes
     if let first = votes.0 { enterVote(first) }
     if let second = votes.1 { enterVote(second) }
@@ -54,80 +39,83 @@ final class GivenVotes: EventReader {
   func enterVote(_ shown: OwnVote) {
     if shown.isImplied, has(.asksItself) { return }
     recorder.credit(.voteIsKept)
-    let standing = promises.standing(in: shown.term)
+    let standing = lasting.promises.standing(in: shown.term)
     let isOfThisProcess = standing?.incarnation == knownPromises.incarnation
     if standing != nil, !isOfThisProcess { recorder.credit(.restartKeepsVote) }
     // A vote that a crash may have lost counts as a new one when it is shown again after the restart.
     if standing?.candidate == shown.candidate, isOfThisProcess || standing?.isStored == true {
-      if standing?.isImplied == true, !shown.isImplied { promises[shown.term]?.isImplied = false }
+      if standing?.isImplied == true, !shown.isImplied { lasting.promises[shown.term]?.isImplied = false }
       return
     }
-    let earlier = promises[shown.term]
+    let earlier = lasting.promises[shown.term]
     let line = event.witness(
       shown.isImplied ? .becameCandidate(shown.term) : .voted(candidate: shown.candidate, shown.term))
-    promises[shown.term] = Promises.Vote(
+    lasting.promises[shown.term] = Promises.Vote(
       term: shown.term, candidate: shown.candidate, witness: line, incarnation: knownPromises.incarnation,
       isStored: storesAtOnce || event.isStart, isImplied: shown.isImplied,
       isShown: isState || event.isStart || event.summarizes != nil)
-    voting.votedTerm = max(voting.votedTerm ?? shown.term, shown.term)
+    process.voting.votedTerm = max(process.voting.votedTerm ?? shown.term, shown.term)
     guard let earlier, OneVote.judge(vote: shown.candidate, after: earlier.candidate) == .contradicted else {
       return
     }
 
     if earlier.isStored, !isOfThisProcess { reportForgotten(earlier, now: shown.candidate) }
     let ballot = SecondVotes.Ballot(server: event.server, term: shown.term)
-    let found = PropertyFinding(
-      group: event.group,
-      clash: .twoVotes(voter: event.server, earlier.candidate, shown.candidate, shown.term),
-      witnesses: [earlier.witness, line], blamed: event.position)
+    let found = Finding(
+      .step(.votesTwice(first: earlier.candidate, second: shown.candidate), by: event.server, in: shown.term),
+      in: event.group,
+      [earlier.witness, line], blaming: event.position)
     // A program that prints its vote for another server says that it has given that vote.
-    let isGiven = dialect.isFromPrints && earlier.candidate != event.server
+    let isGiven = needs.suggests(.delivery) && earlier.candidate != event.server
     let isProven = isOfThisProcess || earlier.isStored
     if isGiven, !isProven, recorder.findings.result.voteAssumedSent == nil {
       recorder.findings.result.voteAssumedSent = earlier.witness.position
     }
     if isProven || isGiven {
-      secondVotes.prove(found, ballot)
+      shared.secondVotes.prove(found, ballot)
     } else if isComplete || !dialect.reusesIdentities {
-      secondVotes.suspected.append((ballot, earlier.candidate, found))
+      shared.secondVotes.suspected.append((ballot, earlier.candidate, found))
     }
   }
 
   func checkVoteIsRemembered() {
     guard case .known(let vote) = state.votedFor, let term = state.currentTerm.value,
-      let standing = promises.standing(in: term),
+      let standing = lasting.promises.standing(in: term),
       standing.incarnation == knownPromises.incarnation ? !standing.isImplied : standing.isStored
     else { return }
     recorder.credit(.restartKeepsVote)
     // `enterVote` reports a vote for another candidate.
-    guard vote == nil, let earlier = promises[term] else { return }
+    guard vote == nil, let earlier = lasting.promises[term] else { return }
     guard OneVote.judge(vote: vote, after: earlier.candidate) == .contradicted else { return }
     reportForgotten(earlier, now: nil)
   }
 
   private func reportForgotten(_ vote: Promises.Vote, now: ServerID?) {
-    guard promises.forgottenVote != vote.term else { return }
-    promises.forgottenVote = vote.term
+    guard lasting.promises.forgottenVote != vote.term else { return }
+    lasting.promises.forgottenVote = vote.term
     // Within one incarnation, a vote must be kept even if it is not on disk.
-    let storage = vote.incarnation == knownPromises.incarnation ? nil : vote.storage
+    let hasRestarted = vote.incarnation != knownPromises.incarnation
+    let storage = hasRestarted ? vote.storage : nil
     let line = event.witness(now.map { .voted(candidate: $0, vote.term) } ?? .votedForNobody(vote.term))
     recorder.violate(
-      .voteForgotten(voter: event.server, given: vote.candidate, now: now, vote.term), vote.witness, storage,
+      .lostVote(of: event.server, for: vote.candidate, now: now, in: vote.term, inRestart: hasRestarted),
+      vote.witness, storage,
       line)
   }
 
   /// A vote is on disk after a completed write, and a candidate's own once a peer has granted its request.
   private func noteStorageOfVote() {
-    guard let term = voting.votedTerm, let vote = promises.standing(in: term), !vote.isStored else { return }
+    guard let term = process.voting.votedTerm, let vote = lasting.promises.standing(in: term), !vote.isStored
+    else { return }
     let isAnswered = vote.candidate == event.server && !dialect.reusesIdentities && event.answeredTerm == term
     switch event.kind {
     case .persisted(let write) where write.coversTermAndVote:
-      promises[term]?.storage = event.witness(.persisted(write))
+      lasting.promises[term]?.storage = event.witness(.persisted(write))
     case .messageReceived(let answer) where isAnswered:
-      promises[term]?.storage = event.witness(.received(answer))
+      lasting.promises[term]?.storage = event.witness(.received(answer))
     default: return
     }
-    promises[term]?.isStored = true
+    lasting.promises[term]?.isStored = true
   }
 
   /// Two candidates cannot both receive one server's vote.
@@ -140,9 +128,10 @@ final class GivenVotes: EventReader {
     let lines = [first, line].map { $0.countingVote(of: voter, in: term) }.sorted {
       $0.position < $1.position
     }
-    let found = PropertyFinding(
-      group: event.group, clash: .twoVotes(voter: voter, first.server, event.server, term), witnesses: lines)
-    secondVotes.prove(found, SecondVotes.Ballot(server: voter, term: term))
+    let found = Finding(
+      .step(.votesTwice(first: first.server, second: event.server), by: voter, in: term), in: event.group,
+      lines, blaming: nil)
+    shared.secondVotes.prove(found, SecondVotes.Ballot(server: voter, term: term))
   }
 }
 

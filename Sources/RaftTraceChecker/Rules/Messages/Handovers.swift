@@ -1,53 +1,27 @@
 /// Transfers of leadership, and the roles of servers that are no voters; none of these rules is needed for safety.
 ///
 /// Raft §6 · dissertation §3.10, §4.2.
-final class Handovers: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let configurations: Configurations
-  private let knownCommits: KnownCommits
-  private let ledTerms: LedTerms
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly @Indirect private var previousState: Cited<Observation>?
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @ReadOnly private var commitState: CommitState
-  @Writable @Indirect private var timeoutNow: TimeoutOrder?
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    configurations = wiring.configurations
-    knownCommits = wiring.knownCommits
-    ledTerms = wiring.ledTerms
-    _implied = ReadOnly(wiring.state.implied)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _previousState = ReadOnly(wiring.state.process.previousState)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _commitState = ReadOnly(wiring.state.process.commitState)
-    _timeoutNow = Writable(wiring.state.server.timeoutNow)
-  }
+struct Handovers: StepReader {
+  let step: ReplayedStep
+  private var configurations: Configurations { Configurations(step: step) }
 
   func followTransfer() {
-    guard isComplete ? showsEveryCause : recording.hasEveryMessage else { return }
+    guard isComplete ? showsEveryCause : lasting.recording.hasEveryMessage else { return }
     switch event.kind {
     case .messageReceived(let message) where message.body.type == .timeoutNow:
       let term = message.term.value ?? Term(.max)
-      if term >= timeoutNow?.term ?? .zero {
-        timeoutNow = TimeoutOrder(term: term, witness: event.witness(.received(message)))
+      if term >= lasting.timeoutNow?.term ?? .zero {
+        lasting.timeoutNow = TimeoutOrder(term: term, witness: event.witness(.received(message)))
       }
     case .messageSent(let message) where message.body.type == .timeoutNow: checkTarget(of: message)
     case .messageSent(let message):
       guard case .requestVoteRequest(let request) = message.body,
         request.isLeadershipTransfer == .known(true),
-        recording.hasStarted, let term = message.term.value, let order = timeoutNow, !order.isObeyed,
+        lasting.recording.hasStarted, let term = message.term.value, let order = lasting.timeoutNow,
+        !order.isObeyed,
         order.term < term
       else { return }
-      timeoutNow?.isObeyed = true
+      lasting.timeoutNow?.isObeyed = true
       guard order.term.next < term else { return }
       let miss = NearMiss(
         of: .transferCampaignWasAsked, expected: .term(term.previous), found: .term(order.term))
@@ -57,12 +31,12 @@ final class Handovers: EventReader {
   }
 
   private func checkTarget(of message: Message) {
-    guard let target = message.destination.value, let k = campaigns.find(message.term.value) else {
+    guard let target = message.destination.value, let k = lasting.campaigns.find(message.term.value) else {
       return
     }
-    let campaign = campaigns[k]
-    if implied.role == .leader, implied.term == campaign.term, let last = ownLog.last {
-      guard let match = ledTerms.acknowledgement(of: target, below: last, k) else { return }
+    let campaign = lasting.campaigns[k]
+    if implied.role == .leader, implied.term == campaign.term, let last = process.ownLog.last {
+      guard let match = LedTerms(step: step).acknowledgement(of: target, below: last, k) else { return }
       return recorder.refuteSent(
         NearMiss(of: .transferTargetIsCaughtUp, expected: .index(last), found: .index(match)))
     }
@@ -75,37 +49,39 @@ final class Handovers: EventReader {
 
   /// A transfer may be aborted without a message, so this needs a leader that shows `transferTarget`.
   func checkHandover(to target: ServerID?, _ k: Int) {
-    guard let target else { return checkIsMember(k, commit: commitState.index) }
+    guard let target else { return checkIsMember(k, commit: process.commitState.index) }
     guard case .entriesAppended(let batch) = event.kind, let entry = batch.entries.first else { return }
     // The entry that ends a joint configuration is not a command.
     let mayBeChange =
-      campaigns[k].lastChange?.index == entry.index
+      lasting.campaigns[k].lastChange?.index == entry.index
       || prior.configuration.map { symbols[$0].isJoint } == true
     guard !mayBeChange else { return }
     recorder.tested()
     let miss = NearMiss(of: .transferStopsCommands, expected: .server(nil), found: .server(target))
-    recorder.refute(.appended(entry), miss, because: lastLines.role)
+    recorder.refute(.appended(entry), miss, because: process.lastLines.role)
   }
 
   /// Only a removal in the leader's own term counts: a removed server may be elected before it knows of the commit.
   private func checkIsMember(_ k: Int, commit: LogIndex?) {
-    guard let change = campaigns[k].lastChange, let index = change.index, commit ?? .zero >= index,
+    guard let change = lasting.campaigns[k].lastChange, let index = change.index, commit ?? .zero >= index,
       dialect.configurationUse == .onAppend
     else { return }
     recorder.tested()
     guard !symbols[change.configuration].hasVoter(event.server) else { return }
     let miss = NearMiss(of: .removedLeaderStepsDown, expected: .role(.follower), found: .role(.leader))
-    recorder.refute(.leads(campaigns[k].term), miss, because: change.witness, knownCommits.line)
+    recorder.refute(
+      .leads(lasting.campaigns[k].term), miss, because: change.witness, KnownCommits(step: step).line)
   }
 
   /// A learner does not campaign, and a leader appends nothing after it has committed its own removal.
   func checkRoleOfNonVoter(_ term: Term) {
-    let isSameTerm = previousState?.value.currentTerm == .known(term)
-    let hasAppended = state.lastHeldIndex ?? .zero > previousState?.value.lastHeldIndex ?? LogIndex(.max)
-    if state.role == .known(.leader), isSameTerm, hasAppended, let k = campaigns.find(term) {
-      checkIsMember(k, commit: previousState?.value.commitIndex.value)
+    let isSameTerm = process.previousState?.value.currentTerm == .known(term)
+    let hasAppended =
+      state.lastHeldIndex ?? .zero > process.previousState?.value.lastHeldIndex ?? LogIndex(.max)
+    if state.role == .known(.leader), isSameTerm, hasAppended, let k = lasting.campaigns.find(term) {
+      checkIsMember(k, commit: process.previousState?.value.commitIndex.value)
     } else if state.role == .known(.candidate), !isSameTerm, !configurations.ofServer.wasVoter,
-      !recording.mayHaveUnseenConfiguration,
+      !lasting.recording.mayHaveUnseenConfiguration,
       state.configuration.isKnown || configurations.ofServer.isAnnounced
     {
       checkIsVoter(

@@ -3,73 +3,38 @@ import SafetyRules
 /// A leader commits an entry of its own term once a quorum has acknowledged it.
 ///
 /// Raft §5.3, §5.4.2 and Figure 2 (Leaders). `LeaderCommit` judges the acknowledgements that have arrived.
-final class LeaderCommits: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let acknowledgements: Acknowledgements
-  private let configurations: Configurations
-  private let diskWrites: DiskWrites
-  private let knownCommits: KnownCommits
-  private let olderEntries: OlderEntries
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly @Indirect private var previousState: Cited<Observation>?
-  @ReadOnly private var handling: Handling
-  @ReadOnly @Indirect private var inputs: RecentInputs
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @Writable private var promises: Promises
-  @Writable private var campaigns: RecentCampaigns
-  @Writable @Indirect private var commitBounds: CommitBounds
-  @Writable private var group: GroupTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    acknowledgements = wiring.acknowledgements
-    configurations = wiring.configurations
-    diskWrites = wiring.diskWrites
-    knownCommits = wiring.knownCommits
-    olderEntries = wiring.olderEntries
-    _implied = ReadOnly(wiring.state.implied)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _previousState = ReadOnly(wiring.state.process.previousState)
-    _handling = ReadOnly(wiring.state.process.handling)
-    _inputs = ReadOnly(wiring.state.process.inputs)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _promises = Writable(wiring.state.server.promises)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _commitBounds = Writable(wiring.state.server.commitBounds)
-    _group = Writable(wiring.state.group.record)
-  }
+struct LeaderCommits: StepReader {
+  let step: ReplayedStep
+  private var configurations: Configurations { Configurations(step: step) }
+  private var olderEntries: OlderEntries { OlderEntries(step: step) }
 
   /// Tests a commit at the step that makes it.
   func checkLeaderCommit(_ commit: LogIndex, in term: Term) {
-    guard let k = campaigns.findOrAdd(term) else { return }
+    guard let k = lasting.campaigns.findOrAdd(term) else { return }
     let shown = Statement.commitIs(commit)
     // A leader commits on acknowledgements, so any other last message is not a cause.
     var causes: [Witness?] {
-      let reply = handling.cause?.value.body.type == .appendEntriesResponse ? handling.receipt : nil
-      return [lastLines.role, knownCommits.line, reply] + acknowledgementLines(k)
+      let reply =
+        process.handling.cause?.value.body.type == .appendEntriesResponse ? process.handling.receipt : nil
+      return [process.lastLines.role, KnownCommits(step: step).line, reply] + acknowledgementLines(k)
     }
-    let entryTerm = ownLog.knownTerm(at: commit)
+    let entryTerm = process.ownLog.knownTerm(at: commit)
     let showsReplies = dialect.showsMessages || group.showsAcknowledgements
     if showsReplies, LeaderCommit.judge(entryTerm: entryTerm, in: term) == .contradicted {
       recorder.refute(shown, [OlderEntries.missOfEntryTerm(entryTerm, term)], because: causes)
     }
     let earlier = prior.configuration ?? implied.configuration ?? configurations.declared
     let known = [earlier, state.configuration.value].compactMap(\.self)
-    let needsBounds = known.isEmpty || campaigns[k].hasBareReplies
-    if recording.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
-    guard campaigns[k].counts(commit), configurations.stillApplies else { return }
+    let needsBounds = known.isEmpty || lasting.campaigns[k].hasBareReplies
+    if lasting.recording.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
+    guard lasting.campaigns[k].counts(commit), configurations.stillApplies else { return }
 
-    let holders = campaigns[k].acknowledgements.filter { $0.index >= commit }
+    let holders = lasting.campaigns[k].acknowledgements.filter { $0.index >= commit }
     let backing = configurations.backing(.commit(commit), in: term, by: holders, under: known)
     guard !known.isEmpty else { return showsReplies ? recorder.note(.unknownConfiguration) : () }
     guard kinds.showsCommits || known.first == known.last else { return }
-    campaigns[k].checkedCommit = max(campaigns[k].checkedCommit, commit)
-    if recording.hasEveryMessage { noteMayHaveCommitted(commit, in: term) }
+    lasting.campaigns[k].checkedCommit = max(lasting.campaigns[k].checkedCommit, commit)
+    if lasting.recording.hasEveryMessage { noteMayHaveCommitted(commit, in: term) }
     if showsReplies { recorder.tested(.commitNeedsQuorum) }
     guard var found = lackOfQuorum(backing, commit, shown, causes, holds: backing.includes) else {
       return rely(on: backing, commit, k, shown)
@@ -78,22 +43,22 @@ final class LeaderCommits: EventReader {
       found.condition = .isRecorded(.appendEntriesResponse, assumesConfiguration: !configurations.isCertain)
     }
     found.isDirect = true
-    found.contradiction?.witnesses = [campaigns[k].leads, event.witness(ofCommit: commit)].compactMap(
+    found.contradiction?.witnesses = [lasting.campaigns[k].leads, event.witness(ofCommit: commit)].compactMap(
       \.self)
-    if !configurations.isCertain { found.contradiction?.excuse = .membershipChanged }
+    if !configurations.isCertain { found.contradiction?.premises = .fixedVoters }
     recorder.record(found)
   }
 
   /// Tests a commit index at a later line, by any configuration that the leader may have used.
   func checkCommitSoFar(_ commit: LogIndex, _ k: Int, _ shown: @autoclosure () -> Statement) {
-    guard commit > campaigns[k].checkedCommit, campaigns[k].counts(commit) else { return }
+    guard commit > lasting.campaigns[k].checkedCommit, lasting.campaigns[k].counts(commit) else { return }
     // After a gap, only a state shows that the entry is the leader's own.
-    let followsShownLog = !campaigns[k].isWhole && campaigns[k].firstCountedIndex != .zero
-    let isOwn = followsShownLog && commit > commitBounds.learned && event.shownRole == .leader
-    let wasChecked = campaigns.all.contains { $0.checkedCommit >= commit }
-    guard isOwn || !knownCommits.mayHaveLearned(commit), !wasChecked else { return }
-    campaigns[k].checkedCommit = commit
-    let campaign = campaigns[k]
+    let followsShownLog = !lasting.campaigns[k].isWhole && lasting.campaigns[k].firstCountedIndex != .zero
+    let isOwn = followsShownLog && commit > lasting.commitBounds.learned && event.shownRole == .leader
+    let wasChecked = lasting.campaigns.all.contains { $0.checkedCommit >= commit }
+    guard isOwn || !KnownCommits(step: step).mayHaveLearned(commit), !wasChecked else { return }
+    lasting.campaigns[k].checkedCommit = commit
+    let campaign = lasting.campaigns[k]
     let hadQuorum = commit <= campaign.committable
     let backing = configurations.backing(
       .commit(commit), in: campaign.term, by: campaign.holders(of: commit),
@@ -119,13 +84,14 @@ final class LeaderCommits: EventReader {
       recorder.record(found.triggered(by: uncountedReply(for: commit, k)).provided(isNew))
     } else if olderEntries.isFromEarlierTerm(commit, k) {
       let entryTerm = campaign.lastOlder.flatMap { $0.index == commit ? $0.term : nil }
+      let fault = RuleFault.commitsOldTerm(
+        LogEntry(index: commit, term: Observed(entryTerm)), isOnEveryVoter: false)
       let found = recorder.finding(
         shown(), OlderEntries.missOfEntryTerm(entryTerm, campaign.term), because: causes
       )
-      .violating(
-        .commitsOldTerm(leader: event.server, campaign.term, commit, entryTerm: Observed(entryTerm)))
+      .violating(.step(fault, by: event.server, in: campaign.term))
       recorder.recordUnlessAlone(
-        found.triggered(by: inputs.lastReply?.receipt).provided(isNew), in: campaign.term)
+        found.triggered(by: process.inputs.lastReply?.receipt).provided(isNew), in: campaign.term)
     }
   }
 
@@ -135,25 +101,25 @@ final class LeaderCommits: EventReader {
   ) -> PendingRefutation? {
     let electorate = InternedVoters(backing.configurations, symbols)
     guard let voters = electorate.votersLacking(entryOf: backing.term, holds: holds) else { return nil }
-    let clash = Clash.committedWithoutQuorum(
-      event.server, commit, backing.term, acknowledgements: voters.count(where: holds), voters: voters.count)
+    let fault = RuleFault.fewCopies(commit, RuleFault.Tally(among: voters, supports: holds))
     return recorder.finding(
       shown, NearMiss(of: .commitNeedsQuorum, voters: voters, agrees: holds), because: causes()
     )
-    .violating(clash)
+    .violating(.step(fault, by: event.server, in: backing.term))
   }
 
   private func acknowledgementLines(_ k: Int) -> [Witness?] {
-    campaigns[k].acknowledgements.map { $0.acknowledgement(to: event.server) }
+    lasting.campaigns[k].acknowledgements.map { $0.acknowledgement(to: event.server) }
   }
 
   /// The latest reply, unless it rightly counts toward a commit or a state since then shows that it changed nothing.
   private func uncountedReply(for commit: LogIndex, _ k: Int) -> Witness? {
-    guard let reply = inputs.lastReply else { return nil }
+    guard let reply = process.inputs.lastReply else { return nil }
     if olderEntries.isFromEarlierTerm(commit, k) { return reply.receipt }
-    let isPassed = previousState.map { reply.position < $0.position && $0.value.commitIndex.isKnown } ?? false
+    let isPassed =
+      process.previousState.map { reply.position < $0.position && $0.value.commitIndex.isKnown } ?? false
     let isVoter = configurations.possible.contains { symbols[$0].hasVoter(reply.value.source) }
-    return isPassed || isVoter && campaigns[k].isHeld(commit, by: reply.value.source)
+    return isPassed || isVoter && lasting.campaigns[k].isHeld(commit, by: reply.value.source)
       ? nil : reply.receipt
   }
 
@@ -162,16 +128,16 @@ final class LeaderCommits: EventReader {
     if isComplete, !storesAtOnce, event.name == .committed,
       dialect.showsMessages || configurations.isCertain
     {
-      diskWrites.watchWrites(for: backing, commit, k)
+      DiskWrites(step: step).watchWrites(for: backing, commit, k)
     }
-    guard recording.hasEveryMessage else { return }
-    acknowledgements.checkMatchesAreFounded(for: backing, commit, shown)
-    guard let last = campaigns[k].lastLog, commit > last.index else { return }
+    guard lasting.recording.hasEveryMessage else { return }
+    Acknowledgements(step: step).checkMatchesAreFounded(for: backing, commit, shown)
+    guard let last = lasting.campaigns[k].lastLog, commit > last.index else { return }
     let ofFollowers = QuorumCount(in: backing.configurations + configurations.possible, symbols) {
       $0 != event.server && backing.includes($0)
     }
     guard ofFollowers != .reached else { return }
-    promises.counted = Promises.Entry(
+    lasting.promises.counted = Promises.Entry(
       term: backing.term, index: commit, entryTerm: backing.term, witness: event.witness(shown), kind: .stored
     )
   }
@@ -183,29 +149,31 @@ final class LeaderCommits: EventReader {
     let counted = known ?? configurations.possible
     let mayBeOutdated =
       !configurations.ofServer.isAnnounced && configurations.ofGroup.hasChanged
-      || recording.mayHaveUnseenConfiguration
-    for supporter in campaigns[k].acknowledgements + campaigns[k].reportedEnds {
+      || lasting.recording.mayHaveUnseenConfiguration
+    for supporter in lasting.campaigns[k].acknowledgements + lasting.campaigns[k].reportedEnds {
       let index = supporter.index
-      guard index > campaigns[k].committable, !olderEntries.isFromEarlierTerm(index, k) else { continue }
-      let lacking = InternedVoters(counted, symbols).votersLacking(entryOf: campaigns[k].term) {
-        $0 == event.server || campaigns[k].isHeld(index, by: $0)
+      guard index > lasting.campaigns[k].committable, !olderEntries.isFromEarlierTerm(index, k) else {
+        continue
+      }
+      let lacking = InternedVoters(counted, symbols).votersLacking(entryOf: lasting.campaigns[k].term) {
+        $0 == event.server || lasting.campaigns[k].isHeld(index, by: $0)
       }
       let mayBeQuorum = lacking == nil
       if mayBeQuorum {
-        campaigns[k].committable = index
-        campaigns[k].committingConfigurations = counted
+        lasting.campaigns[k].committable = index
+        lasting.campaigns[k].committingConfigurations = counted
       }
       if mayBeQuorum || mayBeOutdated {
-        noteMayHaveCommitted(index, in: campaigns[k].term)
+        noteMayHaveCommitted(index, in: lasting.campaigns[k].term)
       } else if !configurations.ofServer.isAnnounced, configurations.ofServer.isInStates {
-        commitBounds.own = max(commitBounds.own, index)
+        lasting.commitBounds.own = max(lasting.commitBounds.own, index)
       }
     }
   }
 
   func noteMayHaveCommitted(_ index: LogIndex, in term: Term) {
     group[term].commitLimit = max(group[term].commitLimit, index)
-    commitBounds.own = max(commitBounds.own, index)
+    lasting.commitBounds.own = max(lasting.commitBounds.own, index)
   }
 }
 

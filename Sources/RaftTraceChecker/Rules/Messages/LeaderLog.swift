@@ -3,50 +3,10 @@ import SafetyRules
 /// A leader's log: only a leader creates entries, it only appends, and it sends what it holds.
 ///
 /// Raft §5.3, Figure 2 (Leaders) and Figure 3. `LeadersEntries` judges each change of a leader's log.
-final class LeaderLog: EventReader {
+struct LeaderLog: StepReader {
   private static let recentRequestMaximum = 4096
 
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let elections: Elections
-  private let leaderCommits: LeaderCommits
-  private let offers: Offers
-  private let possibleEntries: PossibleEntries
-  private let progress: Progress
-  private let promising: Promising
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var promises: Promises
-  @ReadOnly @Indirect private var previousState: Cited<Observation>?
-  @ReadOnly @Indirect private var sentTerms: OutdatedTerms.Sender
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @ReadOnly private var commitState: CommitState
-  @Writable @Indirect private var offered: OfferedEntries
-  @Writable private var campaigns: RecentCampaigns
-  @Writable @Indirect private var commitBounds: CommitBounds
-  @Writable private var group: GroupTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    elections = wiring.elections
-    leaderCommits = wiring.leaderCommits
-    offers = wiring.offers
-    possibleEntries = wiring.possibleEntries
-    progress = wiring.progress
-    promising = wiring.promising
-    _carried = ReadOnly(wiring.state.carried)
-    _implied = ReadOnly(wiring.state.implied)
-    _promises = ReadOnly(wiring.state.server.promises)
-    _previousState = ReadOnly(wiring.state.process.previousState)
-    _sentTerms = ReadOnly(wiring.state.process.sentTerms)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _commitState = ReadOnly(wiring.state.process.commitState)
-    _offered = Writable(wiring.state.server.offered)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _commitBounds = Writable(wiring.state.server.commitBounds)
-    _group = Writable(wiring.state.group.record)
-  }
+  let step: ReplayedStep
 
   /// The failed requirement if a server that does not lead creates an entry.
   static func missOfNonLeader(_ role: Role?) -> NearMiss {
@@ -65,7 +25,7 @@ final class LeaderLog: EventReader {
 
   /// Compares a leader's state with its previous one, whatever steps lie between them.
   func missSincePreviousState(_ last: LogPosition, _ term: Term) -> NearMiss? {
-    guard let previous = previousState?.value, previous.currentTerm == .known(term),
+    guard let previous = process.previousState?.value, previous.currentTerm == .known(term),
       previous.role.value?.isActive == true, let before = previous.lastLog.value
     else { return nil }
     if LeadersEntries.judge(leadersEnd: state.lastHeldIndex ?? before.index, after: before.index)
@@ -79,11 +39,13 @@ final class LeaderLog: EventReader {
 
   /// Compares a request with its sender's state at that step.
   func checkAgainstOwnLog(_ request: AppendEntriesRequest, _ message: Message) {
-    if let commit = commitState.index, let sent = request.leaderCommit.value, sent > commit {
+    if let commit = process.commitState.index, let sent = request.leaderCommit.value, sent > commit {
       return recorder.refuteSent(
         NearMiss(of: .leaderCommitIsOwn, expected: .index(commit), found: .index(sent)))
     }
-    guard let miss = missOfSentEntries(request) else { return progress.checkHeartbeat(request, message) }
+    guard let miss = missOfSentEntries(request) else {
+      return Progress(step: step).checkHeartbeat(request, message)
+    }
     recorder.refuteSent(miss)
   }
 
@@ -96,17 +58,17 @@ final class LeaderLog: EventReader {
       if let miss = missOfSent(entry) { return miss }
       expected = expected.next
     }
-    guard let reach = request.reach, let last = ownLog.last, reach > last else { return nil }
+    guard let reach = request.reach, let last = process.ownLog.last, reach > last else { return nil }
     return missOfSent(.index(reach), holding: .index(last))
   }
 
   private func missOfSent(_ entry: LogEntry) -> NearMiss? {
     let sent: ReplayValue = entry.position.value.map { .position($0) } ?? .index(entry.index)
-    if ownLog.contains(entry.term.value, at: entry.index) == false {
+    if process.ownLog.contains(entry.term.value, at: entry.index) == false {
       let own =
-        ownLog.position(at: entry.index)
-        ?? ownLog.neighbour(contradicting: entry.term.value, at: entry.index)
-      return missOfSent(sent, holding: own.map { .position($0) } ?? ownLog.last.map { .index($0) })
+        process.ownLog.position(at: entry.index)
+        ?? process.ownLog.neighbour(contradicting: entry.term.value, at: entry.index)
+      return missOfSent(sent, holding: own.map { .position($0) } ?? process.ownLog.last.map { .index($0) })
     }
     guard entry.payload.isKnown, case let own = carried.log.shown[entry.index] else { return nil }
     return own.term == entry.term && !own.payload.agrees(with: entry.payload)
@@ -119,34 +81,35 @@ final class LeaderLog: EventReader {
 
   /// Compares a leader's request with its other messages.
   func replicate(_ message: Message, to peer: ServerID, _ k: Int) {
-    let term = campaigns[k].term
+    let term = lasting.campaigns[k].term
     // A server whose state shows that it does not lead is reported for that.
-    if implied.term == term, implied.role.isKnownToDiffer(from: .leader), campaigns[k].leads == nil {
+    if implied.term == term, implied.role.isKnownToDiffer(from: .leader), lasting.campaigns[k].leads == nil {
       return
     }
-    elections.lead(k, sentStatement)
+    Elections(step: step).lead(k, sentStatement)
     let request = message.body.append
     noteSent((request.map(\.reach) ?? message.body.commit) ?? LogIndex(.max), to: peer, k)
     // A server that has heard of a later leader may have read its log after that.
-    if let request, sentTerms.leaderTerm <= term { checkEntries(request, message, k) }
+    if let request, process.sentTerms.leaderTerm <= term { checkEntries(request, message, k) }
     if isCorrected { checkEntryOfLaterTerm(k) }
     // The entries of a term that this process has won did not exist when it started.
-    if campaigns[k].request != nil, campaigns[k].isWhole,
+    if lasting.campaigns[k].request != nil, lasting.campaigns[k].isWhole,
       let own = request?.entries.entries.first(where: { $0.term == .known(term) })
     {
-      commitBounds.firstNewIndex = min(commitBounds.firstNewIndex, own.index)
+      lasting.commitBounds.firstNewIndex = min(lasting.commitBounds.firstNewIndex, own.index)
     }
     // A leader that was elected again may have read the index in its latest term.
-    guard let commit = writtenMessage?.body.commit, commit > campaigns[k].checkedCommit else {
+    guard let commit = writtenMessage?.body.commit, commit > lasting.campaigns[k].checkedCommit else {
       return
     }
-    leaderCommits.checkCommitSoFar(commit, campaigns.latestLeadership(since: k), sentStatement)
+    LeaderCommits(step: step).checkCommitSoFar(
+      commit, lasting.campaigns.latestLeadership(since: k), sentStatement)
   }
 
   /// A leader sends only entries that it was elected with, and after them only entries of its own term.
   private func checkEntries(_ request: AppendEntriesRequest, _ message: Message, _ k: Int) {
-    let term = campaigns[k].term
-    offers.noteNewEntries(of: request)
+    let term = lasting.campaigns[k].term
+    Offers(step: step).noteNewEntries(of: request)
     let entries = request.entries.entries
     // It is enough to check the last entry of an earlier term and the first entry of the leader's own term.
     let previous = request.prevLog.value
@@ -155,12 +118,12 @@ final class LeaderLog: EventReader {
       ?? previous.flatMap { $0.term < term && $0.term > .zero ? $0 : nil }
     let own = previous?.term == term ? previous : entries.first { $0.term == .known(term) }?.position.value
     if older != nil || own != nil { recorder.tested() }
-    if older != nil, older == campaigns[k].lastLog { campaigns[k].confirmsLastLog = true }
-    let elected = campaigns[k].confirmsLastLog ? campaigns[k].lastLog : nil
+    if older != nil, older == lasting.campaigns[k].lastLog { lasting.campaigns[k].confirmsLastLog = true }
+    let elected = lasting.campaigns[k].confirmsLastLog ? lasting.campaigns[k].lastLog : nil
     var miss: NearMiss?
-    if let older, !possibleEntries.mayHold(older) {
+    if let older, !PossibleEntries(step: step).mayHold(older) {
       miss = missOfSent(.position(older), holding: nil)
-    } else if let own, let last = campaigns[k].lastOlder ?? elected, own.index <= last.index {
+    } else if let own, let last = lasting.campaigns[k].lastOlder ?? elected, own.index <= last.index {
       // A wrong prevLogTerm does not show that the log has changed.
       if own == previous {
         miss = missOfSent(.position(own), holding: .position(last))
@@ -168,16 +131,16 @@ final class LeaderLog: EventReader {
         miss = Self.missOfRemoval(expected: .position(last), found: .position(own))
       }
     }
-    if let miss, !campaigns[k].hasWrongEntry {
+    if let miss, !lasting.campaigns[k].hasWrongEntry {
       recorder.recordUnlessAlone(
-        recorder.finding(sentStatement, miss, because: [campaigns[k].request]), in: term)
-      campaigns[k].hasWrongEntry = true
+        recorder.finding(sentStatement, miss, because: [lasting.campaigns[k].request]), in: term)
+      lasting.campaigns[k].hasWrongEntry = true
     }
-    offered.add(message)
-    guard let last = entries.last?.position.value, last != promises.held?.position,
-      campaigns[k].isWhole
+    lasting.offered.add(message)
+    guard let last = entries.last?.position.value, last != lasting.promises.held?.position,
+      lasting.campaigns[k].isWhole
     else { return }
-    promising.hold(
+    Promising(step: step).hold(
       Promises.Entry(
         term: term, index: last.index, entryTerm: last.term, witness: event.witness(sentStatement),
         kind: .sent))
@@ -185,23 +148,25 @@ final class LeaderLog: EventReader {
 
   /// In whichever term a request was built, its sender has got each entry from a leader or created it as one.
   private func checkEntryOfLaterTerm(_ k: Int) {
-    let term = campaigns[k].term
+    let term = lasting.campaigns[k].term
     guard let last = writtenMessage?.body.append?.entries.entries.last?.position.value, last.term > term,
-      !possibleEntries.mayHold(last), !campaigns[k].hasWrongEntry
+      !PossibleEntries(step: step).mayHold(last), !lasting.campaigns[k].hasWrongEntry
     else { return }
     let miss = missOfSent(.position(last), holding: nil)
     recorder.recordUnlessAlone(recorder.finding(sentStatement, miss), in: term)
-    campaigns[k].hasWrongEntry = true
+    lasting.campaigns[k].hasWrongEntry = true
   }
 
   private func noteSent(_ reach: LogIndex, to peer: ServerID, _ k: Int) {
-    let term = campaigns[k].term
-    campaigns[k].sent[peer] = max(campaigns[k].sent[peer] ?? .zero, reach)
+    let term = lasting.campaigns[k].term
+    lasting.campaigns[k].sent[peer] = max(lasting.campaigns[k].sent[peer] ?? .zero, reach)
     group[term].sentIndex = max(group[term].sentIndex, reach)
     guard let rpc = event.rpc else { return }
-    if campaigns[k].requests.count == Self.recentRequestMaximum { campaigns[k].requests = [:] }
+    if lasting.campaigns[k].requests.count == Self.recentRequestMaximum {
+      lasting.campaigns[k].requests = [:]
+    }
     let call = Campaign.Call(peer: peer, rpc: rpc)
-    let earlier = campaigns[k].requests[call]?.reach ?? .zero
-    campaigns[k].requests[call] = (max(earlier, reach), event.position)
+    let earlier = lasting.campaigns[k].requests[call]?.reach ?? .zero
+    lasting.campaigns[k].requests[call] = (max(earlier, reach), event.position)
   }
 }

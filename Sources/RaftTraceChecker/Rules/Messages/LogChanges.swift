@@ -3,59 +3,32 @@ import SafetyRules
 /// Changes of a log: a follower stores what its leader sends, and removes entries only if they conflict.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 3 and 4).
-final class LogChanges: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownCommits: KnownCommits
-  private let missingSteps: MissingSteps
-  private let roles: Roles
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly private var commitState: CommitState
-  @Writable private var promises: Promises
-  @Writable private var logHistory: LogHistory
-  @Writable private var handling: Handling
-  @Writable @Indirect private var ownLog: ShownLog
-  @Writable @Indirect private var truncation: Cited<LogIndex>?
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownCommits = wiring.knownCommits
-    missingSteps = wiring.missingSteps
-    roles = wiring.roles
-    _implied = ReadOnly(wiring.state.implied)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _commitState = ReadOnly(wiring.state.process.commitState)
-    _promises = Writable(wiring.state.server.promises)
-    _logHistory = Writable(wiring.state.server.logHistory)
-    _handling = Writable(wiring.state.process.handling)
-    _ownLog = Writable(wiring.state.process.ownLog)
-    _truncation = Writable(wiring.state.process.truncation)
-  }
+struct LogChanges: StepReader {
+  let step: ReplayedStep
 
   func append(_ batch: EntryBatch) {
-    logHistory.hasOwnLines = true
-    if batch.entries.last?.index ?? LogIndex(.max) >= promises.held?.index ?? .zero {
-      truncation = nil
+    lasting.logHistory.hasOwnLines = true
+    if batch.entries.last?.index ?? LogIndex(.max) >= lasting.promises.held?.index ?? .zero {
+      process.truncation = nil
     }
     guard followsEachStep else { return }
     guard let first = batch.entries.first, batch.isWhole else {
-      if implied.role == .leader, let count = batch.count.value, let last = ownLog.last {
-        ownLog.append(UInt64(clamping: count), of: implied.term, after: last)
+      if implied.role == .leader, let count = batch.count.value, let last = process.ownLog.last {
+        process.ownLog.append(UInt64(clamping: count), of: implied.term, after: last)
       } else if implied.role == .leader || !isAfter || state.lastHeldIndex == nil {
-        ownLog.forget(after: ownLog.last ?? commitState.floor)
+        process.ownLog.forget(after: process.ownLog.last ?? process.commitState.floor)
       }
       return
     }
     let end = first.index.adding(UInt64(batch.entries.count - 1))
-    refuteChange(.appended(first), misses(of: batch, from: first.index, to: end), because: lastLines.role)
-    for entry in batch.entries { ownLog.append(1, of: entry.term.value, after: entry.index.previous) }
-    if handling.pending?.mayEnd(at: end) == true { handling.pending?.advance(to: end) }
+    refuteChange(
+      .appended(first), misses(of: batch, from: first.index, to: end), because: process.lastLines.role)
+    for entry in batch.entries { process.ownLog.append(1, of: entry.term.value, after: entry.index.previous) }
+    if process.handling.pending?.mayEnd(at: end) == true { process.handling.pending?.advance(to: end) }
   }
 
   private func misses(of batch: EntryBatch, from first: LogIndex, to end: LogIndex) -> [NearMiss] {
-    guard let role = implied.role, implied.term != nil, let last = ownLog.last else { return [] }
+    guard let role = implied.role, implied.term != nil, let last = process.ownLog.last else { return [] }
     recorder.tested()
     var expected = min(first, last.next)
     for entry in batch.entries {
@@ -72,9 +45,9 @@ final class LogChanges: EventReader {
       miss =
         batch.entries.lazy.compactMap { [self] in LeaderLog.missOfNewEntry($0.term.value, in: implied.term) }
         .first
-    } else if handling.hasUnknownEffect || !dialect.showsMessages {
+    } else if process.handling.hasUnknownEffect || !dialect.showsMessages {
       miss = nil
-    } else if let pending = handling.pending, pending.mayEnd(at: end) {
+    } else if let pending = process.handling.pending, pending.mayEnd(at: end) {
       if first <= last, !pending.mayTruncate(from: first) {
         return [Self.missOfConflict(.index(last.next), first)]
       }
@@ -90,7 +63,7 @@ final class LogChanges: EventReader {
     if let sent = pending.accepted.knownTerm(at: entry.index), let term = entry.term.value, sent != term {
       return Self.missOfStored(.term(term), sent: .term(sent))
     }
-    let sent = handling.cause?.value.body.append?.entry(at: entry.index)
+    let sent = process.handling.cause?.value.body.append?.entry(at: entry.index)
     return sent?.payload.agrees(with: entry.payload) == false
       ? Self.missOfStored(.index(entry.index), sent: nil) : nil
   }
@@ -110,63 +83,67 @@ final class LogChanges: EventReader {
   /// The requirements that a follower fails whose log ends where the last message cannot have brought it.
   func missesOfUnrequested(_ end: LogIndex, after last: LogIndex, removes: Bool) -> [NearMiss] {
     let removal = Self.missOfConflict(.index(last), end)
-    guard let pending = handling.pending else {
+    guard let pending = process.handling.pending else {
       return [
         removes ? removal : Self.missOfUnsent(.index(end), expected: .index(last)),
         LeaderLog.missOfNonLeader(implied.role),
       ]
     }
     if pending.isAcceptable == false {
-      let own: ReplayValue = ownLog.position(at: pending.previous).map { .position($0) } ?? .index(last)
+      let own: ReplayValue =
+        process.ownLog.position(at: pending.previous).map { .position($0) } ?? .index(last)
       return [NearMiss(lacking: pending.previousEntry, found: own)]
     }
     return [removes ? removal : Self.missOfStored(.index(end), sent: .index(max(pending.reach, last)))]
   }
 
   func truncate(from index: LogIndex) {
-    truncation = Cited(index, by: event)
-    let isRollback = rollsBack && index > commitState.floor
-    if followsEachStep || roles.roleBeforeEffects != nil { recorder.tested() }
-    let isLeaders = roles.roleBeforeEffects == .leader
+    process.truncation = Cited(index, by: event)
+    let isRollback = rollsBack && index > process.commitState.floor
+    if followsEachStep || Roles(step: step).roleBeforeEffects != nil { recorder.tested() }
+    let isLeaders = Roles(step: step).roleBeforeEffects == .leader
     if !isRollback, isLeaders, LeadersEntries.removalByLeader == .contradicted {
       let miss = LeaderLog.missOfRemoval(
-        expected: ownLog.last.map { .index($0) }, found: followsEachStep ? .index(index.previous) : nil)
-      missingSteps.reject(
+        expected: process.ownLog.last.map { .index($0) },
+        found: followsEachStep ? .index(index.previous) : nil)
+      MissingSteps(step: step).reject(
         .truncated(from: index), miss, lacking: MissingStep(.becomeFollower),
-        because: [lastLines.role, handling.receipt])
+        because: [process.lastLines.role, process.handling.receipt])
     } else if !isRollback, !isLeaders, followsEachStep, let miss = missOfTruncation(from: index) {
-      refuteChange(.truncated(from: index), [miss], because: knownCommits.line)
+      refuteChange(.truncated(from: index), [miss], because: KnownCommits(step: step).line)
     }
     guard followsEachStep else { return }
-    if handling.pending?.mayTruncate(from: index) == true {
-      handling.pending?.advance(to: index.previous)
+    if process.handling.pending?.mayTruncate(from: index) == true {
+      process.handling.pending?.advance(to: index.previous)
     } else if has(.rollsBackAtStepDown) {
-      handling.pending?.rollBack(to: index.previous)
+      process.handling.pending?.rollBack(to: index.previous)
     }
-    ownLog.setEnd(index.previous)
+    process.ownLog.setEnd(index.previous)
   }
 
   private func missOfTruncation(from index: LogIndex) -> NearMiss? {
-    if index <= commitState.floor {
-      return NearMiss(of: .committedNotTruncated, expected: .index(commitState.floor), found: .index(index))
+    if index <= process.commitState.floor {
+      return NearMiss(
+        of: .committedNotTruncated, expected: .index(process.commitState.floor), found: .index(index))
     }
-    guard implied.role != nil, implied.term != nil, !handling.hasUnknownEffect else { return nil }
+    guard implied.role != nil, implied.term != nil, !process.handling.hasUnknownEffect else { return nil }
     guard dialect.showsMessages else { return nil }
-    guard let pending = handling.pending else { return Self.missOfConflict(nil, index) }
+    guard let pending = process.handling.pending else { return Self.missOfConflict(nil, index) }
     if pending.mayTruncate(from: index) || has(.handlesInSteps) && pending.mayTruncateTail(from: index) {
       return nil
     }
     let conflict: ReplayValue? = if case .at(let first) = pending.conflict { .index(first) } else { nil }
-    return Self.missOfConflict(conflict, index).harmless(if: pending.refutesEntries(from: index, in: ownLog))
+    return Self.missOfConflict(conflict, index).harmless(
+      if: pending.refutesEntries(from: index, in: process.ownLog))
   }
 
   /// Rejects a change of the log, which then keeps to no bound.
   func refuteChange(_ shown: Statement, _ misses: [NearMiss], because cause: @autoclosure () -> Witness?) {
     guard let first = misses.first else { return }
-    recorder.refute(shown, misses, because: [handling.receipt, lastLines.log, cause()])
+    recorder.refute(shown, misses, because: [process.handling.receipt, process.lastLines.log, cause()])
     guard !first.isDeviation else { return }
-    logHistory.isWrong = true
-    promises.forgetEntries()
+    lasting.logHistory.isWrong = true
+    lasting.promises.forgetEntries()
   }
 }
 

@@ -1,55 +1,16 @@
 /// A leader changes the membership one step at a time, after the previous change and an entry of its term are committed.
 ///
 /// Raft §6 · dissertation §4.1, §4.3. A change that affects only learners changes no quorum.
-final class MembershipChanges: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let configurations: Configurations
-  private let elections: Elections
-  private let knownCommits: KnownCommits
-  private let leaderCommits: LeaderCommits
-  private let ledTerms: LedTerms
-  private let membershipInUse: MembershipInUse
-  private let transitions: Transitions
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly @Indirect private var commitBounds: CommitBounds
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly @Indirect private var previousState: Cited<Observation>?
-  @ReadOnly @Indirect private var inputs: RecentInputs
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @Writable private var recording: ServerRecording
-  @Writable private var campaigns: RecentCampaigns
-  @Writable @Indirect private var openChanges: OpenChanges
-  @Writable private var quorumRecord: QuorumRecord
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    configurations = wiring.configurations
-    elections = wiring.elections
-    knownCommits = wiring.knownCommits
-    leaderCommits = wiring.leaderCommits
-    ledTerms = wiring.ledTerms
-    membershipInUse = wiring.membershipInUse
-    transitions = wiring.transitions
-    _carried = ReadOnly(wiring.state.carried)
-    _implied = ReadOnly(wiring.state.implied)
-    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _previousState = ReadOnly(wiring.state.process.previousState)
-    _inputs = ReadOnly(wiring.state.process.inputs)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _recording = Writable(wiring.state.server.recording)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _openChanges = Writable(wiring.state.process.openChanges)
-    _quorumRecord = Writable(wiring.state.quorumRecord)
-  }
+struct MembershipChanges: StepReader {
+  let step: ReplayedStep
+  private var configurations: Configurations { Configurations(step: step) }
+  private var knownCommits: KnownCommits { KnownCommits(step: step) }
+  private var ledTerms: LedTerms { LedTerms(step: step) }
 
   /// Passes a line to the record of configurations, and counts the quorums again if the configuration has changed.
   func followMembership() {
-    if !recording.hasEveryMessage { checkAgainstOwnChange() }
-    guard recording.showsEachPromise(dialect) else { return }
+    if !lasting.recording.hasEveryMessage { checkAgainstOwnChange() }
+    guard lasting.recording.showsEachPromise(dialect) else { return }
     let shown = QuorumRecord.Report(event)
     let isNew =
       shown.map { $0.kind == .proposal || !configurations.possible.contains($0.configuration) } ?? false
@@ -57,20 +18,20 @@ final class MembershipChanges: EventReader {
     if let shown, shown.kind == .proposal, configurations.showsChangesInLog { checkAtStep(shown) }
     if let shown, let led {
       noteChange(shown, led)
-    } else if let shown, shown.kind == .proposal, recording.hasEveryMessage {
+    } else if let shown, shown.kind == .proposal, lasting.recording.hasEveryMessage {
       noteChangeOfUnknownTerm(shown)
     }
-    if shown?.kind == .state || shown?.kind == .inUse { recording.mayHaveUnseenConfiguration = false }
-    let term = led.map { campaigns[$0].term }
+    if shown?.kind == .state || shown?.kind == .inUse { lasting.recording.mayHaveUnseenConfiguration = false }
+    let term = led.map { lasting.campaigns[$0].term }
     guard let report = quorumRecord.consider(event, slot: slot, dialect: dialect, ledTerm: term),
-      recording.hasEveryMessage, !event.isStart, let k = ledTerms.latestCampaign
+      lasting.recording.hasEveryMessage, !event.isStart, let k = ledTerms.latestCampaign
     else { return }
-    leaderCommits.countAcknowledgements(k)
+    LeaderCommits(step: step).countAcknowledgements(k)
     guard report.kind != .proposal else { return }
-    elections.countVotes(k)
+    Elections(step: step).countVotes(k)
     guard report.skipsSteps else { return }
-    leaderCommits.countAcknowledgements(k, under: [])
-    campaigns[k].winningConfigurations = campaigns[k].winningConfigurations ?? []
+    LeaderCommits(step: step).countAcknowledgements(k, under: [])
+    lasting.campaigns[k].winningConfigurations = lasting.campaigns[k].winningConfigurations ?? []
   }
 
   private func missOfLeap(from replaced: [ConfigurationID], to new: ConfigurationID) -> NearMiss? {
@@ -95,7 +56,7 @@ final class MembershipChanges: EventReader {
 
   /// Compares a proposal with its server's state at that step.
   private func checkAtStep(_ report: QuorumRecord.Report) {
-    defer { transitions.use(report.configuration) }
+    defer { Transitions(step: step).use(report.configuration) }
     guard report.index != nil, let term = implied.term, let used = implied.configuration,
       let role = implied.role
     else { return }
@@ -112,7 +73,7 @@ final class MembershipChanges: EventReader {
       if let index = (ofVoters ?? open.last)?.index {
         misses.append(missOfEarlyChange(after: index).harmless(if: ofVoters == nil || old.hasVoters(of: new)))
       }
-      if let committed = ownLog.position(at: commit)?.term,
+      if let committed = process.ownLog.position(at: commit)?.term,
         !RaftCondition.isOfCurrentTerm(entryTerm: committed, currentTerm: term)
       {
         misses.append(missOfOwnCommit(from: [old], to: new, in: term, found: committed))
@@ -120,21 +81,21 @@ final class MembershipChanges: EventReader {
     }
     recorder.refute(
       .configurationIs(report.configuration), misses.compactMap(\.self),
-      because: [lastLines.role, knownCommits.line])
+      because: [process.lastLines.role, knownCommits.line])
   }
 
   /// Compares a proposal with the leader's previous one, in a trace whose lines need not show the whole state.
   private func checkAgainstOwnChange() {
-    guard event.name == .configurationProposed,
-      dialect.isReadAsWritten || knownCommits.showsOnlyChanges && configurations.showsChangesInLog,
+    var showsEachChange: Bool { knownCommits.showsOnlyChanges && configurations.showsChangesInLog }
+    guard event.name == .configurationProposed, needs[.everyChange] == .suggested || showsEachChange,
       let report = QuorumRecord.Report(event)
     else { return }
-    guard let k = carried.ledTerm(at: event).flatMap({ campaigns.findOrAdd($0) }) else { return }
-    let old = campaigns[k].lastChange?.configuration ?? implied.lastConfiguration?.value
-    campaigns[k].lastChange = change(report)
+    guard let k = carried.ledTerm(at: event).flatMap({ lasting.campaigns.findOrAdd($0) }) else { return }
+    let old = lasting.campaigns[k].lastChange?.configuration ?? implied.lastConfiguration?.value
+    lasting.campaigns[k].lastChange = change(report)
     guard let old, !symbols[old].hasVoters(of: symbols[report.configuration]) else { return }
-    let previous = campaigns[k].lastChangeOfVoters
-    campaigns[k].lastChangeOfVoters = change(report)
+    let previous = lasting.campaigns[k].lastChangeOfVoters
+    lasting.campaigns[k].lastChangeOfVoters = change(report)
     guard isAfter, let index = previous?.index,
       (state.commitIndex.value ?? knownCommits.written).isKnownBelow(index)
     else { return }
@@ -150,19 +111,19 @@ final class MembershipChanges: EventReader {
   }
 
   private func noteChangeOfUnknownTerm(_ report: QuorumRecord.Report) {
-    for k in campaigns.all.indices { campaigns[k].lastChange = nil }
-    openChanges.proposal = nil
+    for k in lasting.campaigns.all.indices { lasting.campaigns[k].lastChange = nil }
+    process.openChanges.proposal = nil
     let new = symbols[report.configuration]
-    let previous = openChanges.soleChange.take()
+    let previous = process.openChanges.soleChange.take()
     if configurations.ofServer.isAlone {
       // A sole voter commits at once, so only the change after its next voter can be too early.
       if !Quorum.isReached(in: new, by: { $0 == event.server }) {
-        openChanges.soleChange = change(report)
+        process.openChanges.soleChange = change(report)
       }
-    } else if let previous, let index = previous.index, inputs.last == nil {
+    } else if let previous, let index = previous.index, process.inputs.last == nil {
       // No message has reached this process, so it cannot have committed that change.
       guard !symbols[previous.configuration].hasVoters(of: new) else {
-        return openChanges.soleChange = previous
+        return process.openChanges.soleChange = previous
       }
       recorder.record(
         recorder.finding(
@@ -174,23 +135,24 @@ final class MembershipChanges: EventReader {
   }
 
   private func noteChange(_ report: QuorumRecord.Report, _ k: Int) {
-    guard recording.hasEveryMessage else {
-      if report.kind == .proposal { campaigns[k].lastChange = change(report) }
+    guard lasting.recording.hasEveryMessage else {
+      if report.kind == .proposal { lasting.campaigns[k].lastChange = change(report) }
       return
     }
-    if let change = openChanges.soleChange.take(), campaigns[k].request == nil {
-      campaigns[k].lastChange = change
-      campaigns[k].lastChangeOfVoters = change
+    if let change = process.openChanges.soleChange.take(), lasting.campaigns[k].request == nil {
+      lasting.campaigns[k].lastChange = change
+      lasting.campaigns[k].lastChangeOfVoters = change
     }
-    let open = openChanges.proposal
-    let isKnown = open?.change.configuration == report.configuration && open?.term == campaigns[k].term
+    let open = process.openChanges.proposal
+    let isKnown =
+      open?.change.configuration == report.configuration && open?.term == lasting.campaigns[k].term
     if report.kind == .proposal {
-      if !isKnown { openChanges.proposal = proposal(report, k) }
-      openChanges.proposal?.change.index = report.index
+      if !isKnown { process.openChanges.proposal = proposal(report, k) }
+      process.openChanges.proposal?.change.index = report.index
       confirmProposal(k)
     } else if !isKnown {
-      openChanges.proposal = dialect.configurationUse == .onAppend ? proposal(report, k) : nil
-      campaigns[k].lastChange = nil
+      process.openChanges.proposal = dialect.configurationUse == .onAppend ? proposal(report, k) : nil
+      lasting.campaigns[k].lastChange = nil
     }
   }
 
@@ -200,14 +162,15 @@ final class MembershipChanges: EventReader {
     let isReported =
       configurations.ofServer.isAnnounced || configurations.ofServer.confirmedTerm == campaign.term
     let isDerived = campaign.lastLog.map { $0.term == .zero || configurations.hasReadEarlierChanges } ?? false
-    let isKnown = (isReported || isDerived) && campaign.isWhole && !recording.mayHaveUnseenConfiguration
+    let isKnown =
+      (isReported || isDerived) && campaign.isWhole && !lasting.recording.mayHaveUnseenConfiguration
     return isKnown ? configurations.possible : []
   }
 
   private func proposal(_ report: QuorumRecord.Report, _ k: Int) -> OpenChanges.Proposal {
-    let campaign = campaigns[k]
+    let campaign = lasting.campaigns[k]
     let replaced = replacedConfigurations(campaign)
-    if replaced.isEmpty, report.kind == .proposal, !recording.showsEachState {
+    if replaced.isEmpty, report.kind == .proposal, !lasting.recording.showsEachState {
       recorder.note(.unknownConfiguration)
     }
     let old = replaced.map { symbols[$0] }
@@ -247,8 +210,8 @@ final class MembershipChanges: EventReader {
     if campaign.lastChangeOfVoters == nil,
       let joint = configurations.ofGroup.entries.last(where: { $0.isCertain(inLogEndingWith: last) }),
       replaced == [joint.configuration], old[0].isJoint, let index = joint.index,
-      index > max(commitBounds.learned, knownCommits.asLeader),
-      !recording.followsGap
+      index > max(lasting.commitBounds.learned, knownCommits.asLeader),
+      !lasting.recording.followsGap
     {
       require(
         index, missOfEarlyChange(after: index), because: configurations.line,
@@ -259,16 +222,16 @@ final class MembershipChanges: EventReader {
 
   /// Takes in that the leader has appended its new configuration.
   private func confirmProposal(_ k: Int) {
-    guard let proposal = openChanges.proposal, !proposal.isConfirmed else { return }
-    openChanges.proposal?.isConfirmed = true
-    campaigns[k].lastChange = proposal.change
+    guard let proposal = process.openChanges.proposal, !proposal.isConfirmed else { return }
+    process.openChanges.proposal?.isConfirmed = true
+    lasting.campaigns[k].lastChange = proposal.change
     guard proposal.changesVoters else { return }
-    campaigns[k].lastChangeOfVoters = proposal.change
+    lasting.campaigns[k].lastChangeOfVoters = proposal.change
     recorder.tested()
     if proposal.change.index == nil { noteUnknownIndex(of: proposal) }
     for leap in proposal.leap { recorder.record(leap) }
     guard let unmet = proposal.preconditions.first(where: { $0.finding.shortfall != nil }) else { return }
-    openChanges.proposal?.preconditions = []
+    process.openChanges.proposal?.preconditions = []
     recorder.record(unmet.finding)
   }
 
@@ -279,26 +242,27 @@ final class MembershipChanges: EventReader {
 
   /// Compares a leader's latest change with the state that follows it.
   func checkShownMembership(_ term: Term) {
-    if !configurations.ofGroup.entries.isEmpty { membershipInUse.checkRemovedConfiguration(term) }
-    guard let proposal = openChanges.proposal else { return }
-    defer { openChanges.proposal = nil }
+    if !configurations.ofGroup.entries.isEmpty { MembershipInUse(step: step).checkRemovedConfiguration(term) }
+    guard let proposal = process.openChanges.proposal else { return }
+    defer { process.openChanges.proposal = nil }
     guard proposal.term == term, state.role == .known(.leader), let commit = state.commitIndex.value,
-      let k = campaigns.find(term)
+      let k = lasting.campaigns.find(term)
     else { return }
     if !proposal.isConfirmed {
       guard ledTerms.wasShownLeading(term) else { return }
-      let keepsCommit = previousState?.value.commitIndex == state.commitIndex
-      let isOnlyNewEntry = keepsCommit && previousState?.value.lastHeldIndex?.next == state.lastHeldIndex
+      let keepsCommit = process.previousState?.value.commitIndex == state.commitIndex
+      let isOnlyNewEntry =
+        keepsCommit && process.previousState?.value.lastHeldIndex?.next == state.lastHeldIndex
       guard let index = proposal.change.index ?? (isOnlyNewEntry ? state.lastHeldIndex : nil) else {
         return proposal.changesVoters ? noteUnknownIndex(of: proposal) : ()
       }
-      guard index > commit, index > campaigns[k].lastLog?.index ?? .zero else { return }
-      openChanges.proposal?.change.index = index
+      guard index > commit, index > lasting.campaigns[k].lastLog?.index ?? .zero else { return }
+      process.openChanges.proposal?.change.index = index
       // A commit in between may have completed a change that no line shows.
-      if !keepsCommit { openChanges.proposal?.leap = [] }
+      if !keepsCommit { process.openChanges.proposal?.leap = [] }
       confirmProposal(k)
     }
-    guard var unmet = openChanges.proposal?.preconditions.first(where: { $0.index > commit })?.finding
+    guard var unmet = process.openChanges.proposal?.preconditions.first(where: { $0.index > commit })?.finding
     else { return }
     if event.position != unmet.refutation.position {
       unmet.refutation.causes.append(event.witness(.commitIs(commit)))

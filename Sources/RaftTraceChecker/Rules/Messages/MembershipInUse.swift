@@ -1,34 +1,9 @@
 /// A server uses the latest configuration in its log, and returns to the one before if it loses that entry.
 ///
 /// Raft §6 · dissertation §4.1.
-final class MembershipInUse: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let configurations: Configurations
-  private let ledTerms: LedTerms
-  private let transitions: Transitions
-  @ReadOnly @Indirect private var following: Following
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly @Indirect private var previousState: Cited<Observation>?
-  @Writable private var implied: TrackedState
-  @Writable @Indirect private var openChanges: OpenChanges
-  @Writable private var group: GroupTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    configurations = wiring.configurations
-    ledTerms = wiring.ledTerms
-    transitions = wiring.transitions
-    _following = ReadOnly(wiring.state.server.following)
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _previousState = ReadOnly(wiring.state.process.previousState)
-    _implied = Writable(wiring.state.implied)
-    _openChanges = Writable(wiring.state.process.openChanges)
-    _group = Writable(wiring.state.group.record)
-  }
+struct MembershipInUse: StepReader {
+  let step: ReplayedStep
+  private var configurations: Configurations { Configurations(step: step) }
 
   /// Notes whether a line begins, continues or ends a change of the log.
   ///
@@ -36,27 +11,27 @@ final class MembershipInUse: EventReader {
   /// steps counts a quorum. A leader's commit does count one.
   func followLogChange() {
     switch event.name {
-    case .logTruncated, .entriesAppended, .snapshotInstalled: openChanges.isChangingLog = true
+    case .logTruncated, .entriesAppended, .snapshotInstalled: process.openChanges.isChangingLog = true
     case .persisted, .applied, .troubleReported: break
     case .committed where implied.role != .leader: break
     // A write would give each server a copy of its own.
-    default: if openChanges.isChangingLog { openChanges.isChangingLog = false }
+    default: if process.openChanges.isChangingLog { process.openChanges.isChangingLog = false }
     }
   }
 
   /// Takes in the configuration that a line shows.
   func settleConfiguration() {
     guard let shown = state.configuration.value else { return }
-    transitions.use(shown)
+    Transitions(step: step).use(shown)
     guard configurations.showsChangesInLog, dialect.isOrdered, !group.hasWrongConfiguration,
       let latest = configurations.latestLogged
     else { return }
     recorder.tested()
     // After a change of the log, only later lines show the resulting configuration.
-    let mayBeUpdatedLater = openChanges.isChangingLog || event.name == .configurationProposed
+    let mayBeUpdatedLater = process.openChanges.isChangingLog || event.name == .configurationProposed
     guard latest.configuration != shown, !mayBeUpdatedLater else { return }
     recorder.refute(
-      .configurationIs(shown), missOfUse(shown, latest: latest.configuration), because: lastLines.log)
+      .configurationIs(shown), missOfUse(shown, latest: latest.configuration), because: process.lastLines.log)
     group.hasWrongConfiguration = true
   }
 
@@ -67,29 +42,29 @@ final class MembershipInUse: EventReader {
 
   /// Takes in a request with entries that the server has accepted.
   func noteReplacedConfiguration(by request: OpenRequest) {
-    guard previousState?.value.lastLogTerm != .known(request.term),
+    guard process.previousState?.value.lastLogTerm != .known(request.term),
       let (entry, held) = previouslyHeldConfiguration,
       let other = entry.index.flatMap({ request.append?.entry(at: $0)?.term.value }), other != entry.term
     else { return }
-    openChanges.removed = RemovedConfiguration(
+    process.openChanges.removed = RemovedConfiguration(
       entry: entry, term: request.term, lines: [held, request.line.receipt])
   }
 
   /// The last configuration that the log held for certain in the previous state.
   private var previouslyHeldConfiguration: (GroupMembership.Entry, Witness)? {
-    guard let shown = previousState, let last = shown.value.lastLog.value else { return nil }
+    guard let shown = process.previousState, let last = shown.value.lastLog.value else { return nil }
     let entry = configurations.ofGroup.entries.last { $0.isCertain(inLogEndingWith: last) }
     return entry.map { ($0, shown.witness(.logEnd(shown.value.logEnd))) }
   }
 
   func checkRemovedConfiguration(_ term: Term) {
-    let earlier = openChanges.removed.take()
+    let earlier = process.openChanges.removed.take()
     let isReported = state.configuration.isKnown || configurations.ofServer.isAnnounced
     guard dialect.configurationUse == .onAppend, configurations.hasReadEarlierChanges, isReported,
       let last = state.lastLog.value,
       state.lastHeldIndex == last.index, last.term > .zero,
       var removed = earlier ?? removedConfiguration(last, term),
-      following.term <= removed.term, case let used = removed.entry.configuration,
+      lasting.following.term <= removed.term, case let used = removed.entry.configuration,
       configurations.possible == [used]
     else { return }
     let others = configurations.ofGroup.entries.filter {
@@ -104,20 +79,20 @@ final class MembershipInUse: EventReader {
         .logEnd(state.logEnd), miss, because: [configurations.ofServer.line] + removed.lines)
     if isTooLate(toReplace: removed) { return recorder.record(found) }
     removed.findings = [found]
-    if !openChanges.isChangingLog { removed.hasStateAfterChange = true }
-    openChanges.removed = removed
+    if !process.openChanges.isChangingLog { removed.hasStateAfterChange = true }
+    process.openChanges.removed = removed
   }
 
   /// Whether a correct server would have shown another configuration by this line.
   private func isTooLate(toReplace removed: RemovedConfiguration) -> Bool {
-    guard !openChanges.isChangingLog else { return false }
+    guard !process.openChanges.isChangingLog else { return false }
     let beginsNextHandler = event.isReceipt && !removed.findings.isEmpty
     return state.configuration.isKnown || removed.hasStateAfterChange || beginsNextHandler
   }
 
   /// The entry that the log held in the previous state, and cannot hold with this last entry.
   private func removedConfiguration(_ last: LogPosition, _ term: Term) -> RemovedConfiguration? {
-    guard let before = previousState?.value.lastLog.value,
+    guard let before = process.previousState?.value.lastLog.value,
       before.term != last.term || before.index > last.index,
       let (entry, held) = previouslyHeldConfiguration, !entry.mayBe(inLogEndingWith: last)
     else { return nil }
@@ -130,7 +105,8 @@ final class MembershipInUse: EventReader {
       event.name != .configurationProposed
     else { return }
     let keepsOwnChange =
-      implied.role == .leader && ledTerms.leadership.flatMap { campaigns[$0].lastChange } != nil
+      implied.role == .leader
+      && LedTerms(step: step).leadership.flatMap { lasting.campaigns[$0].lastChange } != nil
     guard !keepsOwnChange, !configurations.logged.isEmpty else { return }
     implied.use(configurations.latestLogged?.configuration)
   }

@@ -1,34 +1,8 @@
 /// Messages carry their sender's term, and a request of an earlier term is rejected.
 ///
 /// Raft §5.1 and Figure 2.
-final class MessageTerms: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let peers: Peers
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var answered: [OpenRequest]
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly private var handling: Handling
-  @ReadOnly private var roleHistory: RoleHistory
-  @Writable private var enteredTerm: EnteredTerm?
-  @Writable private var sentMessages: SentMessages
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    peers = wiring.peers
-    _implied = ReadOnly(wiring.state.implied)
-    _answered = ReadOnly(wiring.state.answered)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _handling = ReadOnly(wiring.state.process.handling)
-    _roleHistory = ReadOnly(wiring.state.process.roleHistory)
-    _enteredTerm = Writable(wiring.state.process.enteredTerm)
-    _sentMessages = Writable(wiring.state.sentMessages)
-  }
+struct MessageTerms: StepReader {
+  let step: ReplayedStep
 
   /// - Returns: whether the message can be compared with its sender's state.
   func checkTermOfMessage(_ message: Message) -> Bool {
@@ -41,11 +15,11 @@ final class MessageTerms: EventReader {
     guard let term = message.term.value, term != own else { return true }
     // A response may wait for a write while the term rises.
     let answersStaleRequest =
-      answered.count == 1 && lastLines.term.map { $0.position < answered[0].line.position } == true
+      answered.count == 1 && process.lastLines.term.map { $0.position < answered[0].line.position } == true
     if term < own, isAcknowledgement || isGrant && !answersStaleRequest { return false }
     let miss = Self.missOfTerm(term, own).harmless(if: isVoteRequest && term < own)
     if isGrant {
-      recorder.refute(sentStatement, miss, because: handling.receipt, lastLines.role)
+      recorder.refute(sentStatement, miss, because: process.handling.receipt, process.lastLines.role)
     } else {
       recorder.refuteSent(miss)
     }
@@ -61,16 +35,17 @@ final class MessageTerms: EventReader {
     guard message.body.comesFromLeader, let term = message.term.value else { return false }
     let hasEnded = term < own || term == own && implied.role.isKnownToDiffer(from: .leader)
     guard hasEnded else { return false }
-    let hasLed = campaigns.find(term).map { campaigns[$0].leads != nil } ?? false
-    return hasLed || term < roleHistory.firstShownTerm || term <= campaigns.forgottenTerm ?? .zero
+    let hasLed = lasting.campaigns.find(term).map { lasting.campaigns[$0].leads != nil } ?? false
+    return hasLed || term < process.roleHistory.firstShownTerm
+      || term <= lasting.campaigns.forgottenTerm ?? .zero
   }
 
   /// Takes in the term of a message that the server sends; a line that carries it replaces one that only consents to it.
   func noteEntered(_ term: Term) {
-    let known = enteredTerm?.term ?? .zero
-    guard term > known || term == known && enteredTerm?.isShown == false else { return }
+    let known = process.enteredTerm?.term ?? .zero
+    guard term > known || term == known && process.enteredTerm?.isShown == false else { return }
     let isShown = writtenMessage?.term == .known(term)
-    enteredTerm = EnteredTerm(term: term, witness: event.witness(sentStatement), isShown: isShown)
+    process.enteredTerm = EnteredTerm(term: term, witness: event.witness(sentStatement), isShown: isShown)
   }
 
   /// A server consents only to a request whose term is not below its own.
@@ -86,7 +61,7 @@ final class MessageTerms: EventReader {
     }
     recorder.tested()
     guard answered.allSatisfy({ $0.term < $0.entered?.term ?? .zero }) else { return }
-    let restart = entered.isFromEarlierProcess ? recording.restart : nil
+    let restart = entered.isFromEarlierProcess ? lasting.recording.restart : nil
     let miss = NearMiss(
       of: .staleRequestIsRejected, expected: .term(entered.term), found: .term(request.term))
     recorder.record(
@@ -98,8 +73,9 @@ final class MessageTerms: EventReader {
     let isUntraced =
       has(.untracedVoteAnswers)
       && [.requestVoteResponse, .preVoteResponse, .timeoutNow].contains(message.body.type)
-    guard dialect.showsMessages, !isUntraced, let sender = peers.slot(of: message.source),
-      let since = peers.withRecording(of: sender, { $0.seenSince }), message.term.value.isKnownAbove(since),
+    guard dialect.showsMessages, !isUntraced, let sender = Peers(step: step).slot(of: message.source),
+      let since = Peers(step: step).server(in: sender).recording.seenSince,
+      message.term.value.isKnownAbove(since),
       let wasSent = sentMessages.contains(message)
     else { return }
     recorder.tested()

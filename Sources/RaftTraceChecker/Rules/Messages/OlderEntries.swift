@@ -5,18 +5,8 @@ import SafetyRules
 /// Raft §5.4.2, Figure 8 and Figure 2 (Leaders).
 ///
 /// `LeaderCommit` states the rule. The replay adds what the requests of a leader show beyond its states.
-final class OlderEntries: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let configurations: Configurations
-  @ReadOnly private var campaigns: RecentCampaigns
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    configurations = wiring.configurations
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-  }
+struct OlderEntries: StepReader {
+  let step: ReplayedStep
 
   static func missOfEntryTerm(_ entryTerm: Term?, _ term: Term) -> NearMiss {
     NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: entryTerm.map { .term($0) })
@@ -27,13 +17,13 @@ final class OlderEntries: EventReader {
   /// Whether an entry is from an earlier term and not on every voter, so that counting replicas does not commit it.
   func isFromEarlierTerm(_ index: LogIndex, _ k: Int) -> Bool {
     // Terms never decrease along a log, so that of the last older entry stands for all before it.
-    guard let older = campaigns[k].lastOlder, index <= older.index,
-      LeaderCommit.judge(entryTerm: older.term, in: campaigns[k].term) == .contradicted
+    guard let older = lasting.campaigns[k].lastOlder, index <= older.index,
+      LeaderCommit.judge(entryTerm: older.term, in: lasting.campaigns[k].term) == .contradicted
     else { return false }
-    let known = configurations.possible
+    let known = Configurations(step: step).possible
     return !known.isEmpty
       && !known.contains {
-        symbols[$0].voters.allSatisfy { $0 == event.server || campaigns[k].isHeld(index, by: $0) }
+        symbols[$0].voters.allSatisfy { $0 == event.server || lasting.campaigns[k].isHeld(index, by: $0) }
       }
   }
 }

@@ -4,63 +4,37 @@
 ///
 /// Implementations move `nextIndex` in many ways: optimistically when they send, back by a whole term after a rejection, or to
 /// a snapshot. Only its relation to `matchIndex` is required.
-final class Progress: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let configurations: Configurations
-  private let elections: Elections
-  private let handovers: Handovers
-  private let ledTerms: LedTerms
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly private var handling: Handling
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @ReadOnly private var group: GroupTerms
-  @Writable private var campaigns: RecentCampaigns
-  @Writable private var commitState: CommitState
-  @Writable private var otherServers: ReplayedServers
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    configurations = wiring.configurations
-    elections = wiring.elections
-    handovers = wiring.handovers
-    ledTerms = wiring.ledTerms
-    _implied = ReadOnly(wiring.state.implied)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _handling = ReadOnly(wiring.state.process.handling)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _group = ReadOnly(wiring.state.group.record)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _commitState = Writable(wiring.state.process.commitState)
-    _otherServers = Writable(wiring.state.otherServers)
-  }
+struct Progress: StepReader {
+  let step: ReplayedStep
+  private var ledTerms: LedTerms { LedTerms(step: step) }
 
   /// Tests the state that only leaders and candidates have, once the term, the role and the log have been taken in.
   func followVolatileState() {
-    guard let role = implied.role, role.isActive, let k = implied.term.flatMap({ campaigns.findOrAdd($0) })
+    guard let role = implied.role, role.isActive,
+      let k = implied.term.flatMap({ lasting.campaigns.findOrAdd($0) })
     else {
       return
     }
     // A server that is removed and added again starts without progress.
-    if implied.configuration != prior.configuration { campaigns[k].shownMatches = [] }
+    if implied.configuration != prior.configuration { lasting.campaigns[k].shownMatches = [] }
     guard let shown = event.volatileState else { return }
-    if role == .candidate, let voters = shown.votesGranted.value { elections.checkCounted(voters, k) }
+    if role == .candidate, let voters = shown.votesGranted.value {
+      Elections(step: step).checkCounted(voters, k)
+    }
     guard role == .leader else { return }
     for progress in shown.progress where progress.follower != event.server { check(progress, k) }
-    if case .known(let target) = shown.transferTarget { handovers.checkHandover(to: target, k) }
+    if case .known(let target) = shown.transferTarget { Handovers(step: step).checkHandover(to: target, k) }
   }
 
   private func check(_ progress: FollowerProgress, _ k: Int) {
-    guard let match = progress.matchIndex.value else { return }
+    guard let match = progress.matchIndex.value, needs.grants(.exactProgress) else { return }
     recorder.tested()
     let follower = progress.follower
-    let earlier = campaigns[k].shownMatches[follower]?.index
+    let earlier = lasting.campaigns[k].shownMatches[follower]?.index
     var misses: [NearMiss] = []
     // An unchanged matchIndex was already tested.
     if match != earlier {
-      campaigns[k].shownMatches.update(follower, through: match, at: event)
+      lasting.campaigns[k].shownMatches.update(follower, through: match, at: event)
       if let (rule, bound) = brokenBound(of: match, for: follower, earlier: earlier, k) {
         misses.append(NearMiss(of: rule, expected: .index(bound), found: .index(match), follower: follower))
       }
@@ -70,13 +44,13 @@ final class Progress: EventReader {
         NearMiss(of: .nextAboveMatch, expected: .index(match), found: .index(next), follower: follower))
     }
     guard !misses.isEmpty else { return }
-    var shown = Statement.leads(campaigns[k].term)
+    var shown = Statement.leads(lasting.campaigns[k].term)
     if case .messageReceived(let message) = event.kind { shown = .received(message) }
-    let cause = handling.cause?.value.source == follower ? handling.receipt : nil
+    let cause = process.handling.cause?.value.source == follower ? process.handling.receipt : nil
     let acknowledgement = acknowledgementLine(of: follower, k).flatMap {
       $0.position == cause?.position ? nil : $0
     }
-    recorder.refute(shown, misses, because: [lastLines.role, acknowledgement, cause])
+    recorder.refute(shown, misses, because: [process.lastLines.role, acknowledgement, cause])
   }
 
   private func brokenBound(of match: LogIndex, for follower: ServerID, earlier: LogIndex?, _ k: Int) -> (
@@ -85,13 +59,13 @@ final class Progress: EventReader {
     if let earlier, match < earlier {
       // The follower may have a new disk, or may have been added again in a change that the trace does not show.
       // A leader may also drop the progress of a server that is not a member.
-      let mayBeNew = dialect.reusesIdentities || match == .zero && !configurations.isCertain
-      return mayBeNew || configurations.excludes(follower) ? nil : (.matchDoesNotFall, earlier)
+      let mayBeNew = dialect.reusesIdentities || match == .zero && !Configurations(step: step).isCertain
+      return mayBeNew || Configurations(step: step).excludes(follower) ? nil : (.matchDoesNotFall, earlier)
     }
     if showsEveryCause, let acknowledged = ledTerms.acknowledgement(of: follower, below: match, k) {
       return (.matchWasAcknowledged, acknowledged)
     }
-    return ownLog.last.flatMap { match > $0 ? (.matchWithinLog, $0) : nil }
+    return process.ownLog.last.flatMap { match > $0 ? (.matchWithinLog, $0) : nil }
   }
 
   /// Tests a heartbeat that makes its receiver commit without a consistency check, as etcd's heartbeats do.
@@ -104,18 +78,15 @@ final class Progress: EventReader {
     let miss = NearMiss(
       of: .heartbeatCommitWithinMatch, expected: .index(acknowledged), found: .index(commit),
       follower: follower)
-    recorder.refute(sentStatement, miss, because: lastLines.role, acknowledgementLine(of: follower, k))
+    recorder.refute(
+      sentStatement, miss, because: process.lastLines.role, acknowledgementLine(of: follower, k))
     for other in group.slots[follower] ?? [] {
-      if other == slot {
-        commitState.note(misreported: commit)
-      } else {
-        otherServers.processes[other].commitState.note(misreported: commit)
-      }
+      step.run.processes[other].commitState.note(misreported: commit)
     }
   }
 
   private func acknowledgementLine(of follower: ServerID, _ k: Int) -> Witness? {
-    guard !campaigns[k].hasBareReplies else { return nil }
-    return campaigns[k].acknowledgements[follower]?.acknowledgement(to: event.server)
+    guard !lasting.campaigns[k].hasBareReplies else { return nil }
+    return lasting.campaigns[k].acknowledgements[follower]?.acknowledgement(to: event.server)
   }
 }

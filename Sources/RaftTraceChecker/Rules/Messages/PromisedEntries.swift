@@ -1,32 +1,9 @@
 /// A server keeps the entries that it has acknowledged, also across a restart.
 ///
 /// Raft §5.3 and Figure 2 (persistent state) · dissertation §3.8.
-final class PromisedEntries: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let knownCommits: KnownCommits
-  private let knownPromises: KnownPromises
-  private let possibleEntries: PossibleEntries
-  @ReadOnly private var answered: [OpenRequest]
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var commitBounds: CommitBounds
-  @Writable private var promises: Promises
-  @Writable @Indirect private var following: Following
-  @Writable @Indirect private var truncation: Cited<LogIndex>?
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    knownCommits = wiring.knownCommits
-    knownPromises = wiring.knownPromises
-    possibleEntries = wiring.possibleEntries
-    _answered = ReadOnly(wiring.state.answered)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
-    _promises = Writable(wiring.state.server.promises)
-    _following = Writable(wiring.state.server.following)
-    _truncation = Writable(wiring.state.process.truncation)
-  }
+struct PromisedEntries: StepReader {
+  let step: ReplayedStep
+  private var knownPromises: KnownPromises { KnownPromises(step: step) }
 
   func missOfLoss(_ promised: ReplayValue, _ found: ReplayValue?) -> NearMiss {
     NearMiss(
@@ -36,10 +13,13 @@ final class PromisedEntries: EventReader {
 
   /// Compares the end of the log in a state with the last entry that the server has promised, by index and term.
   func checkPromisedEntry() {
-    guard let last = state.lastHeldIndex, promises.held?.kind != .sent, let held = promises.held
+    guard let last = state.lastHeldIndex, lasting.promises.held?.kind != .sent,
+      let held = lasting.promises.held
     else { return }
     // The request of a later leader may have no line.
-    guard recording.showsEachPromise(dialect) || state.currentTerm == .known(held.term) else { return }
+    guard lasting.recording.showsEachPromise(dialect) || state.currentTerm == .known(held.term) else {
+      return
+    }
     recorder.tested()
     var shown: Statement {
       isComplete && event.isStart ? event.startWitness.statement : .logEnd(state.logEnd)
@@ -52,12 +32,12 @@ final class PromisedEntries: EventReader {
       let found = recorder.finding(
         shown, missOfLoss(.position(promised), .position(end)), because: [held.witness, held.restart])
       recorder.record(found.provided(knownPromises.storage(of: held, through: held.index)))
-      return promises.forgetEntries()
+      return lasting.promises.forgetEntries()
     }
     // The entry has survived, so the restart explains no later loss.
     guard end.term == promised.term else { return }
-    promises.held?.restart = nil
-    if promises.acknowledged?.index == held.index { promises.acknowledged?.restart = nil }
+    lasting.promises.held?.restart = nil
+    if lasting.promises.acknowledged?.index == held.index { lasting.promises.acknowledged?.restart = nil }
   }
 
   func reportLoss(of held: Promises.Entry, endingAt last: LogIndex, _ shown: Statement) {
@@ -66,19 +46,19 @@ final class PromisedEntries: EventReader {
       shown, missOfLoss(.index(held.index), .index(last)), because: [held.witness, held.restart])
     recorder.record(
       found.triggered(by: request).provided(knownPromises.storage(of: held, through: last.next)))
-    promises.forgetEntries()
+    lasting.promises.forgetEntries()
   }
 
   /// The request after which a faulty follower may have removed an entry.
   private func shortRequest(before index: LogIndex, in term: Term) -> Witness? {
-    following.shortRequest.flatMap {
-      following.term == term && $0.reach < index ? $0.witness : nil
+    lasting.following.shortRequest.flatMap {
+      lasting.following.term == term && $0.reach < index ? $0.witness : nil
     }
   }
 
   /// A request that ends before an acknowledged entry cannot have brought it back after a truncation.
   func checkTruncation(during request: OpenRequest, in term: Term) {
-    guard let cut = truncation.take(), let held = promises.held, held.kind == .acknowledged,
+    guard let cut = process.truncation.take(), let held = lasting.promises.held, held.kind == .acknowledged,
       held.restart == nil
     else { return }
     let isShort = answered.allSatisfy { $0.term == term && ($0.append?.reach).isKnownBelow(held.index) }
@@ -89,7 +69,7 @@ final class PromisedEntries: EventReader {
       step: Witness(position: cut.position, server: event.server, statement: .truncated(from: cut.value)),
       nearMisses: [missOfLoss(.index(held.index), .index(cut.value.previous))], causes: [held.witness])
     recorder.record(PendingRefutation(refutation: refutation).triggered(by: request.line.receipt))
-    promises.forgetEntries()
+    lasting.promises.forgetEntries()
   }
 
   /// A rejection in the request's term says that the log lacks the preceding entry.
@@ -98,17 +78,17 @@ final class PromisedEntries: EventReader {
   /// may reject anything. So the request must be none of these, and the loss must have a visible cause or be shown twice.
   func checkRejection(_ response: AppendEntriesResponse, in term: Term) {
     guard let request = answered.last, let promise = request.acknowledged, promise.term == term,
-      let previous = request.append?.prevLogIndex.value, promises.acknowledged != nil
+      let previous = request.append?.prevLogIndex.value, lasting.promises.acknowledged != nil
     else { return }
     recorder.tested()
     guard answered.allSatisfy({ hadToAccept($0, response, in: term) }) else { return }
     let cause = promise.restart ?? shortRequest(before: previous, in: term)
-    guard cause != nil || following.hasRejected else { return following.hasRejected = true }
+    guard cause != nil || lasting.following.hasRejected else { return lasting.following.hasRejected = true }
     let condition = knownPromises.storage(of: promise, through: previous)
     let causes = [promise.witness, cause, request.line.receipt]
     recorder.record(
       recorder.finding(sentStatement, missOfLoss(.index(previous), nil), because: causes).provided(condition))
-    if condition == nil { promises.forgetEntries() }
+    if condition == nil { lasting.promises.forgetEntries() }
   }
 
   private func hadToAccept(_ open: OpenRequest, _ response: AppendEntriesResponse, in term: Term) -> Bool {
@@ -119,12 +99,13 @@ final class PromisedEntries: EventReader {
     let namesEntry = request.prevLogTerm.agrees(
       with: Observed(previous == promise.index ? promise.entryTerm : nil))
     // Some followers reject a request that a later one has overtaken, as its lower commit index shows.
-    let isOvertaken = request.leaderCommit.value ?? LogIndex(.max) < following.leaderCommit
-    guard coversPromise, namesEntry, !isOvertaken, !possibleEntries.mayHaveUnseenRequest(of: term) else {
+    let isOvertaken = request.leaderCommit.value ?? LogIndex(.max) < lasting.following.leaderCommit
+    guard coversPromise, namesEntry, !isOvertaken, !PossibleEntries(step: step).mayHaveUnseenRequest(of: term)
+    else {
       return false
     }
     // The request's own commit index counts only once the request is accepted.
-    let compacted = max(commitBounds.learned(besides: open), knownCommits.asLeader)
+    let compacted = max(lasting.commitBounds.learned(besides: open), KnownCommits(step: step).asLeader)
     let asksForEarlier = response.conflictIndex.value.map { $0 > .zero && $0 < previous } ?? false
     return previous > compacted || previous == compacted && previous == promise.index && asksForEarlier
   }

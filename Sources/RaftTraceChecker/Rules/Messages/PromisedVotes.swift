@@ -1,73 +1,46 @@
 /// The votes in a server's responses agree with its other messages, and with the states between them.
 ///
 /// Raft §5.2 and Figure 2 (RequestVote RPC).
-final class PromisedVotes: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let ballots: Ballots
-  private let electionRestriction: ElectionRestriction
-  private let givenVotes: GivenVotes
-  private let knownPromises: KnownPromises
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var answered: [OpenRequest]
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var following: Following
-  @ReadOnly private var askedTerm: Term
-  @ReadOnly @Indirect private var previousState: Cited<Observation>?
-  @ReadOnly @Indirect private var inputs: RecentInputs
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @Writable private var promises: Promises
-  @Writable private var campaigns: RecentCampaigns
-  @Writable private var group: GroupTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    ballots = wiring.ballots
-    electionRestriction = wiring.electionRestriction
-    givenVotes = wiring.givenVotes
-    knownPromises = wiring.knownPromises
-    _implied = ReadOnly(wiring.state.implied)
-    _answered = ReadOnly(wiring.state.answered)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _following = ReadOnly(wiring.state.server.following)
-    _askedTerm = ReadOnly(wiring.state.server.askedTerm)
-    _previousState = ReadOnly(wiring.state.process.previousState)
-    _inputs = ReadOnly(wiring.state.process.inputs)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _promises = Writable(wiring.state.server.promises)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _group = Writable(wiring.state.group.record)
-  }
+struct PromisedVotes: StepReader {
+  let step: ReplayedStep
+  private var ballots: Ballots { Ballots(step: step) }
+  private var knownPromises: KnownPromises { KnownPromises(step: step) }
 
   func promiseVote(to candidate: ServerID, in term: Term) {
     let requests = answered.filter { $0.term == term }
     guard let request = requests.last?.line.receipt else { return }
     // A vote that a step has cast was tested there.
     let wasTested = implied.vote == .known(candidate) && implied.isExact
-    if recording.hasEveryMessage, let k = campaigns.findOrAdd(term), case let own = campaigns[k],
+    if lasting.recording.hasEveryMessage, let k = lasting.campaigns.findOrAdd(term),
+      case let own = lasting.campaigns[k],
       own.needsOwnVote, !wasTested, let miss = ballots.missOfChange(from: event.server, to: candidate)
     {
       if own.leads != nil {
         recorder.record(recorder.finding(sentStatement, miss, because: [own.request, own.leads, request]))
-      } else if let asked = own.request, recording.restart.map({ $0.position < asked.position }) ?? true {
+      } else if let asked = own.request,
+        lasting.recording.restart.map({ $0.position < asked.position }) ?? true
+      {
         recorder.refute(sentStatement, miss.inDoubt(), because: asked)
       }
     }
-    givenVotes.enterVote(OwnVote(candidate: candidate, term: term, isImplied: false))
+    GivenVotes(step: step).enterVote(OwnVote(candidate: candidate, term: term, isImplied: false))
     // A response that was filled in early shows another term than that of its vote.
-    promises[term]?.response = event.witness(
+    lasting.promises[term]?.response = event.witness(
       isCorrected ? .voted(candidate: candidate, term) : sentStatement)
     let logs = requests.compactMap(\.message.body.candidateLog)
-    guard recording.hasEveryMessage, logs.count == requests.count, let best = logs.max() else { return }
-    let wasCompared = wasTested && ownLog.lastEntry != nil
-    if !wasCompared { electionRestriction.checkHeldEntry(against: best, of: candidate, in: term, request) }
+    guard lasting.recording.hasEveryMessage, logs.count == requests.count, let best = logs.max() else {
+      return
+    }
+    let wasCompared = wasTested && process.ownLog.lastEntry != nil
+    if !wasCompared {
+      ElectionRestriction(step: step).checkHeldEntry(against: best, of: candidate, in: term, request)
+    }
   }
 
   /// A leader has not given the vote of its term to another server.
   func checkOwnVote(_ k: Int, _ shown: Statement) {
-    guard campaigns[k].needsOwnVote,
-      let (vote, line, restart) = knownPromises.bindingVote(in: campaigns[k].term),
+    guard lasting.campaigns[k].needsOwnVote,
+      let (vote, line, restart) = knownPromises.bindingVote(in: lasting.campaigns[k].term),
       let miss = ballots.missOfChange(from: vote.candidate, to: event.server)
     else { return }
     recorder.record(
@@ -84,7 +57,7 @@ final class PromisedVotes: EventReader {
       case (let given, let line, nil)? = knownPromises.bindingVote(in: term), given.candidate != event.server
     else { return }
     if state.role == .known(.candidate),
-      let request = campaigns.find(term).flatMap({ campaigns[$0].request })
+      let request = lasting.campaigns.find(term).flatMap({ lasting.campaigns[$0].request })
     {
       guard let miss = ballots.missOfChange(from: given.candidate, to: event.server) else { return }
       recorder.record(recorder.finding(.roleIs(.candidate, .known(term)), miss, because: [request, line]))
@@ -92,24 +65,27 @@ final class PromisedVotes: EventReader {
       guard isCleared, let miss = ballots.missOfChange(from: given.candidate, to: nil) else { return }
       recorder.record(recorder.finding(.votedForIs(nil, .known(term)), miss, because: [line]))
     }
-    promises[term]?.isBroken = true
+    lasting.promises[term]?.isBroken = true
   }
 
   /// A server votes only on request, and keeps its vote; some also note their leader as their vote.
   private func checkChangeOfShownVote(_ term: Term) {
-    guard case .known(let vote) = state.votedFor, case .known(let earlier)? = previousState?.value.votedFor,
+    guard case .known(let vote) = state.votedFor,
+      case .known(let earlier)? = process.previousState?.value.votedFor,
       vote != earlier
     else { return }
     let statement = Statement.votedForIs(vote, .known(term))
-    let isUnasked = term == .zero || max(askedTerm, following.term) < term && !recording.followsGap
-    if let earlier, vote == nil, previousState?.value.currentTerm == .known(term) {
+    let isUnasked =
+      term == .zero || max(lasting.askedTerm, lasting.following.term) < term && !lasting.recording.followsGap
+    if let earlier, vote == nil, process.previousState?.value.currentTerm == .known(term) {
       guard let miss = ballots.missOfChange(from: earlier, to: nil) else { return }
-      let cause = previousState?.witness(.votedForIs(earlier, .known(term)))
-      recorder.record(recorder.finding(statement, miss, because: [cause]).triggered(by: inputs.last?.receipt))
+      let cause = process.previousState?.witness(.votedForIs(earlier, .known(term)))
+      recorder.record(
+        recorder.finding(statement, miss, because: [cause]).triggered(by: process.inputs.last?.receipt))
     } else if earlier == nil, vote != event.server, isUnasked {
       recorder.record(
         recorder.finding(statement, Ballots.missOfUnaskedVote(expected: nil, for: vote)).triggered(
-          by: inputs.last?.receipt))
+          by: process.inputs.last?.receipt))
     }
   }
 }

@@ -1,52 +1,29 @@
 /// Reads that a leader serves without a log entry.
 ///
 /// Dissertation §6.4. Only a call that states its `readMethod` is tested, because other reads may be stale on purpose.
-final class Reads: EventReader {
+struct Reads: StepReader {
   /// Older reads have probably been abandoned.
   private static let openReadMaximum = 1024
 
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let configurations: Configurations
-  private let knownCommits: KnownCommits
-  private let ledTerms: LedTerms
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var campaigns: RecentCampaigns
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @Writable private var openReads: [OpenRead]
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    configurations = wiring.configurations
-    knownCommits = wiring.knownCommits
-    ledTerms = wiring.ledTerms
-    _implied = ReadOnly(wiring.state.implied)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _campaigns = ReadOnly(wiring.state.server.campaigns)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _openReads = Writable(wiring.state.process.openReads)
-  }
+  let step: ReplayedStep
+  private var configurations: Configurations { Configurations(step: step) }
 
   func followReads() {
     if case .clientCalled(let operation) = event.kind, operation.readMethod.isKnown {
       return beginRead(operation)
     }
-    guard !openReads.isEmpty else { return }
+    guard !process.openReads.isEmpty else { return }
     switch event.kind {
     case .clientReturned(let operation):
-      guard let i = openReads.firstIndex(where: { $0.isRequest(of: operation) }) else { return }
-      let read = openReads.remove(at: i)
+      guard let i = process.openReads.firstIndex(where: { $0.isRequest(of: operation) }) else { return }
+      let read = process.openReads.remove(at: i)
       if operation.outcome == .known(.succeeded) { check(read, answer: operation) }
     case .messageSent(let message):
-      for i in openReads.indices {
+      for i in process.openReads.indices {
         if let peer = message.destination.value {
-          openReads[i].asked?.insert(peer)
+          process.openReads[i].asked?.insert(peer)
         } else {
-          openReads[i].asked = nil
+          process.openReads[i].asked = nil
         }
       }
     case .messageReceived(let message): noteConfirmation(message)
@@ -65,32 +42,36 @@ final class Reads: EventReader {
 
   private func beginRead(_ operation: ClientOperation) {
     // A repeated call may be answered by the round of the first one.
-    guard let k = ledTerms.leadership, campaigns[k].leads != nil,
-      !openReads.contains(where: { $0.isRequest(of: operation) })
+    guard let k = LedTerms(step: step).leadership, lasting.campaigns[k].leads != nil,
+      !process.openReads.contains(where: { $0.isRequest(of: operation) })
     else { return }
     let read = OpenRead(
-      call: Cited(operation, by: event), term: campaigns[k].term, commitIndex: knownCommits.atEvent,
+      call: Cited(operation, by: event), term: lasting.campaigns[k].term,
+      commitIndex: KnownCommits(step: step).atEvent,
       configurations: readConfigurations, asked: showsEveryCause ? [] : nil)
-    if openReads.count == Self.openReadMaximum { openReads.removeFirst() }
-    openReads.append(read)
+    if process.openReads.count == Self.openReadMaximum { process.openReads.removeFirst() }
+    process.openReads.append(read)
     guard implied.role == .leader, let index = operation.index.value else { return }
     recorder.tested()
     recorder.refute(
-      .clientCalled(operation), missOfReadIndex(index, read), because: lastLines.role, knownCommits.line)
+      .clientCalled(operation), missOfReadIndex(index, read), because: process.lastLines.role,
+      KnownCommits(step: step).line)
   }
 
   private func noteConfirmation(_ message: Message) {
     // A server that hears from a later leader may pass its reads on.
-    if message.body.isReplication { openReads.removeAll { $0.term < message.term.value ?? .zero } }
+    if message.body.isReplication { process.openReads.removeAll { $0.term < message.term.value ?? .zero } }
     guard [.appendEntriesResponse, .installSnapshotResponse, .readIndexResponse].contains(message.body.type)
     else { return }
     let peer = message.source
-    let requestLine = campaigns.find(message.term.value).flatMap { ledTerms.request(to: peer, $0)?.line }
+    let requestLine = lasting.campaigns.find(message.term.value).flatMap {
+      LedTerms(step: step).request(to: peer, $0)?.line
+    }
     let used = readConfigurations
-    for i in openReads.indices {
-      let read = openReads[i]
+    for i in process.openReads.indices {
+      let read = process.openReads[i]
       if read.configurations != used {
-        openReads[i].configurations = (read.configurations + used).uniqued
+        process.openReads[i].configurations = (read.configurations + used).uniqued
       }
       // The answer to an earlier request does not show that the server still led when the read arrived.
       let isOutdated =
@@ -98,7 +79,7 @@ final class Reads: EventReader {
       let isUnasked =
         read.asked.map { !$0.contains(peer) || !message.term.agrees(with: .known(read.term)) } ?? false
       if !isOutdated, !isUnasked, read.supporters[peer] == nil {
-        openReads[i].supporters.update(peer, at: event)
+        process.openReads[i].supporters.update(peer, at: event)
       }
     }
   }
@@ -112,17 +93,18 @@ final class Reads: EventReader {
     guard isLeading, let index = read.call.value.index.value ?? answer.index.value else { return }
     recorder.tested()
     if !read.call.value.index.isKnown {
-      recorder.refute(.clientAnswered(answer), missOfReadIndex(index, read), because: lastLines.role, call)
+      recorder.refute(
+        .clientAnswered(answer), missOfReadIndex(index, read), because: process.lastLines.role, call)
     }
     guard let applied = state.lastApplied.value, applied < index else { return }
     let miss = NearMiss(of: .readWaitsForApply, expected: .index(index), found: .index(applied))
-    recorder.refute(.clientAnswered(answer), miss, because: lastLines.role, call)
+    recorder.refute(.clientAnswered(answer), miss, because: process.lastLines.role, call)
   }
 
   private func checkConfirmed(_ read: OpenRead, _ shown: Statement, _ call: Witness, isAtStep: Bool) {
-    guard isAtStep || recording.hasEveryMessage && !configurations.ofServer.isAlone,
-      let k = campaigns.find(read.term),
-      campaigns.latestLeadership(since: k) == k
+    guard isAtStep || lasting.recording.hasEveryMessage && !configurations.ofServer.isAlone,
+      let k = lasting.campaigns.find(read.term),
+      lasting.campaigns.latestLeadership(since: k) == k
     else { return }
     let backing = configurations.backing(
       .read, in: read.term, by: read.supporters, under: (read.configurations + readConfigurations).uniqued)
@@ -130,7 +112,7 @@ final class Reads: EventReader {
     recorder.tested()
     guard case .missed(let voters) = configurations.quorumCount(of: backing) else { return }
     let miss = NearMiss(of: .readNeedsQuorum, voters: voters, agrees: backing.includes)
-    if isAtStep { return recorder.refute(shown, miss, because: lastLines.role, call) }
+    if isAtStep { return recorder.refute(shown, miss, because: process.lastLines.role, call) }
     var found = recorder.finding(shown, miss, because: [configurations.line, call])
     found.shortfall = configurations.shortfall(of: backing, k)
     recorder.record(found)
@@ -140,7 +122,7 @@ final class Reads: EventReader {
     if let commit = read.commitIndex, index < commit {
       return NearMiss(of: .readIndexCoversCommit, expected: .index(commit), found: .index(index))
     }
-    guard let entry = ownLog.position(at: index),
+    guard let entry = process.ownLog.position(at: index),
       !RaftCondition.isOfCurrentTerm(entryTerm: entry.term, currentTerm: read.term)
     else { return nil }
     return NearMiss(

@@ -3,44 +3,9 @@ import SafetyRules
 /// A server keeps what it has promised or stored, also across a restart.
 ///
 /// Raft §5.3 and Figure 2 (persistent state) · dissertation §3.8.
-final class RecoveredState: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let adoptions: Adoptions
-  private let knownPromises: KnownPromises
-  private let promisedEntries: PromisedEntries
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly private var previousStep: PreviousStep
-  @ReadOnly private var handling: Handling
-  @ReadOnly @Indirect private var inputs: RecentInputs
-  @ReadOnly @Indirect private var ownLog: ShownLog
-  @ReadOnly private var commitState: CommitState
-  @Writable private var recording: ServerRecording
-  @Writable private var promises: Promises
-  @Writable private var enteredTerm: EnteredTerm?
-  @Writable private var group: GroupTerms
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    adoptions = wiring.adoptions
-    knownPromises = wiring.knownPromises
-    promisedEntries = wiring.promisedEntries
-    _carried = ReadOnly(wiring.state.carried)
-    _implied = ReadOnly(wiring.state.implied)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _previousStep = ReadOnly(wiring.state.process.previousStep)
-    _handling = ReadOnly(wiring.state.process.handling)
-    _inputs = ReadOnly(wiring.state.process.inputs)
-    _ownLog = ReadOnly(wiring.state.process.ownLog)
-    _commitState = ReadOnly(wiring.state.process.commitState)
-    _recording = Writable(wiring.state.server.recording)
-    _promises = Writable(wiring.state.server.promises)
-    _enteredTerm = Writable(wiring.state.process.enteredTerm)
-    _group = Writable(wiring.state.group.record)
-  }
+struct RecoveredState: StepReader {
+  let step: ReplayedStep
+  private var knownPromises: KnownPromises { KnownPromises(step: step) }
 
   /// Compares a start, and the first lines after it, with the promises of the earlier processes.
   func checkRecovery() {
@@ -49,26 +14,26 @@ final class RecoveredState: EventReader {
     let isFirst = event.isStart || carried.after.term == nil || carried.after.isTermProvisional
     let followsGap = !event.isStart && carried.after.start?.position.line == 0
     // A recorder of every message records the start after the server has read its disk.
-    let isRecovered = isFirst && (!knownPromises.isTermProvisional || recording.hasEveryMessage)
+    let isRecovered = isFirst && (!knownPromises.isTermProvisional || lasting.recording.hasEveryMessage)
     if isRecovered, !followsGap { checkRecovered(term) }
-    guard recording.restart != nil, !dialect.reusesIdentities else { return }
-    if isRecovered, promises.recovered == nil {
-      promises.recovered = (term, event.witness(ofTerm: term))
+    guard lasting.recording.restart != nil, !dialect.reusesIdentities else { return }
+    if isRecovered, lasting.promises.recovered == nil {
+      lasting.promises.recovered = (term, event.witness(ofTerm: term))
     }
-    if isRecovered, let consent = promises.consent.take(),
+    if isRecovered, let consent = lasting.promises.consent.take(),
       OneVote.judge(term: term, after: consent.term) == .contradicted
     {
       let found = recorder.finding(
         event.witness(ofTerm: term).statement, missOfRecovered(term, consent.term),
-        because: [consent.witness, recording.restart])
+        because: [consent.witness, lasting.recording.restart])
       recorder.record(found.provided(storesAtOnce ? nil : .consentDelivered(consent.term)))
     }
     checkRecoveredVote(in: term)
   }
 
   private func outlastProcess() {
-    if dialect.mayBeNewServer(event) { promises = Promises(disk: promises.disk) }
-    if let had = promises.committed.take(), let now = state.lastHeldIndex {
+    if dialect.mayBeNewServer(event) { lasting.promises = Promises(disk: lasting.promises.disk) }
+    if let had = lasting.promises.committed.take(), let now = state.lastHeldIndex {
       recorder.credit(.restartKeepsTerm)
       if now < had.value {
         recorder.violate(
@@ -76,23 +41,25 @@ final class RecoveredState: EventReader {
       }
     }
     let isRestart =
-      recording.hasStarted || previousStep.position != nil || enteredTerm != nil || recording.followsGap
-    recording.hasStarted = true
+      lasting.recording.hasStarted || process.previousStep.position != nil || process.enteredTerm != nil
+      || lasting.recording.followsGap
+    lasting.recording.hasStarted = true
     guard isRestart,
-      recording.showsEachPromise(dialect) || promises.consent != nil || recording.restart != nil
+      lasting.recording.showsEachPromise(dialect) || lasting.promises.consent != nil
+        || lasting.recording.restart != nil
     else {
       return
     }
-    recording.restart = event.startWitness
-    promises.outlast(event.startWitness)
-    if storesAtOnce, let sent = enteredTerm, sent.term > promises.term?.value ?? .zero {
-      promises.term = (sent.term, sent.witness)
+    lasting.recording.restart = event.startWitness
+    lasting.promises.outlast(event.startWitness)
+    if storesAtOnce, let sent = process.enteredTerm, sent.term > lasting.promises.term?.value ?? .zero {
+      lasting.promises.term = (sent.term, sent.witness)
     }
   }
 
   private func checkRecovered(_ term: Term) {
-    var stored = promises.term
-    if recording.restart != nil, let delivered = knownPromises.deliveredTerm,
+    var stored = lasting.promises.term
+    if lasting.recording.restart != nil, let delivered = knownPromises.deliveredTerm,
       delivered.value > max(stored?.value ?? .zero, term)
     {
       stored = delivered
@@ -103,20 +70,23 @@ final class RecoveredState: EventReader {
     if event.isStart { recorder.credit(.restartKeepsTerm) }
     guard OneVote.judge(term: term, after: stored.value) == .contradicted else { return }
     let line = event.witness(ofTerm: term)
-    recorder.violate(.termFell(event.server, from: stored.value, to: term), stored.witness, line)
+    let fault = RuleFault.lowersTerm(from: stored.value, to: term, inRestart: true)
+    recorder.violate(.step(fault, by: event.server, in: term), stored.witness, line)
     // Only term 0 shows a wiped disk.
     if event.isStart, term == .zero {
       recorder.violate(.durableTermLost(event.server, had: stored.value, now: term), stored.witness, line)
     }
-    promises.consent = nil
-    guard recording.restart != nil, recording.showsEachPromise(dialect), !dialect.reusesIdentities else {
+    lasting.promises.consent = nil
+    guard lasting.recording.restart != nil, lasting.recording.showsEachPromise(dialect),
+      !dialect.reusesIdentities
+    else {
       return
     }
     recorder.refute(
-      line.statement, missOfRecovered(term, stored.value), because: stored.witness, recording.restart)
-    enteredTerm = nil
-    promises.term = nil
-    for vote in promises.votes where vote.term > term { promises[vote.term]?.isBroken = true }
+      line.statement, missOfRecovered(term, stored.value), because: stored.witness, lasting.recording.restart)
+    process.enteredTerm = nil
+    lasting.promises.term = nil
+    for vote in lasting.promises.votes where vote.term > term { lasting.promises[vote.term]?.isBroken = true }
   }
 
   private func missOfRecovered(_ term: Term, _ stored: Term) -> NearMiss {
@@ -124,12 +94,12 @@ final class RecoveredState: EventReader {
   }
 
   private func checkRecoveredVote(in term: Term) {
-    if isState, promises.shownVote?.mayBeLeftover == true { return }
-    guard case .known(let vote) = state.votedFor, let standing = promises.standing(in: term),
+    if isState, lasting.promises.shownVote?.mayBeLeftover == true { return }
+    guard case .known(let vote) = state.votedFor, let standing = lasting.promises.standing(in: term),
       OneVote.judge(vote: vote, after: standing.candidate) == .contradicted,
       case (let given, let line, let restart?)? = knownPromises.bindingVote(in: term)
     else { return }
-    promises[term]?.isBroken = true
+    lasting.promises[term]?.isBroken = true
     if let lostTerm = lossOfTerm(term, provenBy: line, in: restart) {
       return recorder.record(lostTerm.provided(knownPromises.storage(of: given)))
     }
@@ -140,12 +110,12 @@ final class RecoveredState: EventReader {
     // A handler since the restart may have cleared a vote that was restored.
     recorder.record(
       found.provided(knownPromises.storage(of: given)).triggered(
-        by: event.isStart ? nil : inputs.last?.receipt))
+        by: event.isStart ? nil : process.inputs.last?.receipt))
   }
 
   /// A server that has restarted in an earlier term has lost its vote with the term, and rightly clears it when it returns.
   private func lossOfTerm(_ term: Term, provenBy vote: Witness, in restart: Witness) -> PendingRefutation? {
-    guard let (recovered, line) = promises.recovered,
+    guard let (recovered, line) = lasting.promises.recovered,
       OneVote.judge(term: recovered, after: term) == .contradicted
     else { return nil }
     let causes = [vote, restart].filter { $0.position != line.position }
@@ -162,11 +132,11 @@ final class RecoveredState: EventReader {
 
   /// A server may crash after a step has stored its change and before any line shows it, but recovers nothing else.
   func checkAgainstLastStep() {
-    adoptions.withdrawAdoption()
-    let cause = handling.causeIsFresh ? handling.cause?.value : nil
+    Adoptions(step: step).withdrawAdoption()
+    let cause = process.handling.causeIsFresh ? process.handling.cause?.value : nil
     var misses: [NearMiss] = []
     // A message that has no line may have raised the term, obtained the vote, or brought entries.
-    if storesAtOnce, previousStep.isUpToDate, showsEveryCause, let term = implied.term,
+    if storesAtOnce, process.previousStep.isUpToDate, showsEveryCause, let term = implied.term,
       let recovered = state.currentTerm.value
     {
       recorder.tested()
@@ -182,18 +152,19 @@ final class RecoveredState: EventReader {
         misses.append(missOfRecovered(vote, nil))
       }
     }
-    let stored = storesAtOnce ? ownLog.last : promises.disk.floor?.index
+    let stored = storesAtOnce ? process.ownLog.last : lasting.promises.disk.floor?.index
     let knowsLastStep = implied.term != nil || !storesAtOnce && endsInRecoveredTerm
     if kinds.showsLogs, knowsLastStep, let stored, let recovered = state.lastHeldIndex {
       recorder.tested()
       let differs = recovered < stored || recovered > stored && storesAtOnce && showsEveryCause
       if differs, !mayHaveStored(through: recovered) {
-        misses.append(promisedEntries.missOfLoss(.index(stored), .index(recovered)))
+        misses.append(PromisedEntries(step: step).missOfLoss(.index(stored), .index(recovered)))
       }
     }
     let lines =
       storesAtOnce
-      ? [lastLines.vote, lastLines.log, lastLines.role] : [promises.disk.floor?.witness]
+      ? [process.lastLines.vote, process.lastLines.log, process.lastLines.role]
+      : [lasting.promises.disk.floor?.witness]
     recorder.refute(event.startWitness.statement, misses, because: lines)
   }
 
@@ -204,18 +175,21 @@ final class RecoveredState: EventReader {
 
   /// Whether the last step may have changed the log so that it ends at an index.
   private func mayHaveStored(through index: LogIndex) -> Bool {
-    if implied.role == .leader { return ownLog.last.map { index > $0 } ?? storesAtOnce }
-    if !storesAtOnce, endsInRecoveredTerm, handling.pendingSnapshot == nil { return false }
+    if implied.role == .leader { return process.ownLog.last.map { index > $0 } ?? storesAtOnce }
+    if !storesAtOnce, endsInRecoveredTerm, process.handling.pendingSnapshot == nil { return false }
     // The write that replaces entries for a later leader may precede its lines.
-    if !storesAtOnce, !dialect.showsMessages || handling.hasUnknownEffect {
-      return index >= commitState.floor
+    if !storesAtOnce, !dialect.showsMessages || process.handling.hasUnknownEffect {
+      return index >= process.commitState.floor
     }
-    guard handling.causeIsFresh || !storesAtOnce else { return false }
-    if handling.pending?.mayEnd(at: index) == true || handling.pendingSnapshot?.lastIncludedIndex == index {
+    guard process.handling.causeIsFresh || !storesAtOnce else { return false }
+    if process.handling.pending?.mayEnd(at: index) == true
+      || process.handling.pendingSnapshot?.lastIncludedIndex == index
+    {
       return true
     }
     // A newly elected leader may append a no-op entry.
-    let mayHaveWon = implied.role == .candidate && handling.cause?.value.body.type == .requestVoteResponse
-    return mayHaveWon && index == ownLog.last?.next
+    let mayHaveWon =
+      implied.role == .candidate && process.handling.cause?.value.body.type == .requestVoteResponse
+    return mayHaveWon && index == process.ownLog.last?.next
   }
 }

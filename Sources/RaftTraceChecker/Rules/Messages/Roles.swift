@@ -1,44 +1,11 @@
 /// Roles: only a candidate becomes leader, and only a leader acts as one.
 ///
 /// Raft §5.2, Figure 2 (Candidates) and Figure 4 · dissertation §9.6.
-final class Roles: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let candidacies: Candidacies
-  private let elections: Elections
-  private let knownCommits: KnownCommits
-  private let missingSteps: MissingSteps
-  private let terms: Terms
-  private let transitions: Transitions
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var following: Following
-  @ReadOnly @Indirect private var commitBounds: CommitBounds
-  @ReadOnly @Indirect private var inputs: RecentInputs
-  @Writable private var implied: TrackedState
-  @Writable private var campaigns: RecentCampaigns
-  @Writable private var lastLines: LastLines
-  @Writable private var handling: Handling
-  @Writable private var roleHistory: RoleHistory
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    candidacies = wiring.candidacies
-    elections = wiring.elections
-    knownCommits = wiring.knownCommits
-    missingSteps = wiring.missingSteps
-    terms = wiring.terms
-    transitions = wiring.transitions
-    _recording = ReadOnly(wiring.state.server.recording)
-    _following = ReadOnly(wiring.state.server.following)
-    _commitBounds = ReadOnly(wiring.state.server.commitBounds)
-    _inputs = ReadOnly(wiring.state.process.inputs)
-    _implied = Writable(wiring.state.implied)
-    _campaigns = Writable(wiring.state.server.campaigns)
-    _lastLines = Writable(wiring.state.process.lastLines)
-    _handling = Writable(wiring.state.process.handling)
-    _roleHistory = Writable(wiring.state.process.roleHistory)
-  }
+struct Roles: StepReader {
+  let step: ReplayedStep
+  private var candidacies: Candidacies { Candidacies(step: step) }
+  private var missingSteps: MissingSteps { MissingSteps(step: step) }
+  private var transitions: Transitions { Transitions(step: step) }
 
   /// Takes in the role that a line shows as its server's state.
   func settleRole() {
@@ -58,11 +25,11 @@ final class Roles: EventReader {
     let statement = Statement.roleIs(shown, state.currentTerm)
     if shown == .leader {
       checkIsLeader(statement, in: state.currentTerm.value)
-      roleHistory.hasNeverLed = false
+      process.roleHistory.hasNeverLed = false
     }
     // Another thread may log the state late, unless role changes are logged before their effects.
     implied.assume(implied.logged.contains(.termChange) ? shown : nil)
-    lastLines.role = event.witness(statement)
+    process.lastLines.role = event.witness(statement)
   }
 
   /// Whether a state calls its server a candidate, although it has neither raised its term nor cast its first vote.
@@ -83,15 +50,15 @@ final class Roles: EventReader {
     }
     // The application may announce the library's change again, from another thread and after the next change.
     let isEcho =
-      event.alwaysLogs.isEmpty && event.termAfter == nil && roleHistory.declaredRoles.contains(role)
-    if !event.alwaysLogs.isEmpty, !roleHistory.declaredRoles.contains(role) {
-      roleHistory.declaredRoles.append(role)
+      event.alwaysLogs.isEmpty && event.termAfter == nil && process.roleHistory.declaredRoles.contains(role)
+    if !event.alwaysLogs.isEmpty, !process.roleHistory.declaredRoles.contains(role) {
+      process.roleHistory.declaredRoles.append(role)
     }
     if !isEcho {
       change(to: role, in: event.termAfter)
     } else if implied.lastRole?.value != role {
       implied.assume(nil)
-      roleHistory.election = nil
+      process.roleHistory.election = nil
     }
     // The step may have changed the term without showing it.
     if event.termAfter == nil { implied.allowForUnloggedTerm() }
@@ -99,7 +66,8 @@ final class Roles: EventReader {
 
   /// A server that wins a term in which it was taken to ask for pre-votes has campaigned without raising its term.
   private func refuteRepeatedCampaign(in term: Term) {
-    guard implied.role == .preCandidate, let line = lastLines.role, line.statement == .becameCandidate(term)
+    guard implied.role == .preCandidate, let line = process.lastLines.role,
+      line.statement == .becameCandidate(term)
     else { return }
     let miss = Candidacies.missOfCampaign(from: term, in: term)
     let finding = Finding(group: event.group, step: line, nearMisses: [miss], causes: [])
@@ -122,7 +90,7 @@ final class Roles: EventReader {
       if let term, begins { statement = .becameCandidate(term) }
       if let term, implied.role != nil {
         let miss = Candidacies.missOfCampaign(from: term, in: term)
-        recorder.refute(.becameCandidate(term), miss, because: lastLines.role)
+        recorder.refute(.becameCandidate(term), miss, because: process.lastLines.role)
       } else {
         candidacies.checkIsNoLeader(statement)
       }
@@ -132,11 +100,11 @@ final class Roles: EventReader {
     case .follower, .learner: break
     }
     // A missing role explains a new term too, so it is tested first.
-    if !implied.isExact, isAfter { terms.settleTerm() }
+    if !implied.isExact, isAfter { Terms(step: step).settleTerm() }
     transitions.leaveLeadership()
     implied.assume(role)
-    lastLines.role = event.witness(statement)
-    roleHistory.election = nil
+    process.lastLines.role = event.witness(statement)
+    process.roleHistory.election = nil
     if role == .candidate, let term { candidacies.beginElection(term) }
   }
 
@@ -144,7 +112,7 @@ final class Roles: EventReader {
   func timeOut() {
     guard !implied.isExact else { return }
     candidacies.checkIsNoLeader(.roleIs(.candidate, .unknown))
-    roleHistory.election = nil
+    process.roleHistory.election = nil
     if !implied.logged.contains(.termChange) { implied.assume(nil) }
   }
 
@@ -156,21 +124,23 @@ final class Roles: EventReader {
       term != nil || !implied.isExact
     {
       var leadsAgain = false
-      if case .becameLeader(let led)? = lastLines.role?.statement, role.value == .leader {
+      if case .becameLeader(let led)? = process.lastLines.role?.statement, role.value == .leader {
         leadsAgain = term.isKnownAbove(led)
       }
       if leadsAgain || role.isOutsideElection {
         let miss = NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(role.value))
-        missingSteps.reject(shown, miss, lacking: missingCampaign(in: term), because: [lastLines.role])
+        missingSteps.reject(
+          shown, miss, lacking: missingCampaign(in: term), because: [process.lastLines.role])
       }
     }
-    roleHistory.hasNeverLed = false
-    guard let term, implied.isExact || roleHistory.election?.value == term, let k = campaigns.findOrAdd(term)
+    process.roleHistory.hasNeverLed = false
+    guard let term, implied.isExact || process.roleHistory.election?.value == term,
+      let k = lasting.campaigns.findOrAdd(term)
     else {
       return
     }
-    if before != nil { campaigns[k].firstCountedIndex = .zero }
-    elections.lead(
+    if before != nil { lasting.campaigns[k].firstCountedIndex = .zero }
+    Elections(step: step).lead(
       k, shown, winsHere: before != nil || event.isRoleChange || prior.term != nil && kinds.showsRoles)
     if implied.isExact { transitions.beginLeadership(of: term) }
   }
@@ -188,7 +158,8 @@ final class Roles: EventReader {
     guard role.isOutsideElection, !mayBeLate else { return }
     let miss = NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(role.value))
     missingSteps.reject(
-      sentStatement, miss, lacking: missingCampaign(in: message.term.value), because: [lastLines.role])
+      sentStatement, miss, lacking: missingCampaign(in: message.term.value), because: [process.lastLines.role]
+    )
   }
 
   /// The role, if a step-down would have been logged before any of its effects.
@@ -206,13 +177,13 @@ final class Roles: EventReader {
   }
 
   private func checkYields(in term: Term) {
-    let mayPrecedeHandling = handling.causeIsFresh && (!isAfter || event.isBackground)
-    guard !mayPrecedeHandling, let message = handling.cause?.value, message.body.isReplication,
+    let mayPrecedeHandling = process.handling.causeIsFresh && (!isAfter || event.isBackground)
+    guard !mayPrecedeHandling, let message = process.handling.cause?.value, message.body.isReplication,
       message.source != event.server, message.term == .known(term)
     else { return }
     recorder.tested()
     refuseCandidate(.roleIs(.candidate, .known(term)), in: term)
-    handling.cause = nil
+    process.handling.cause = nil
   }
 
   /// A candidate that hears of the term's leader becomes a follower.
@@ -220,7 +191,7 @@ final class Roles: EventReader {
     let miss = NearMiss(of: .candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate))
     missingSteps.reject(
       shown, miss, lacking: MissingStep(.becomeFollower, term: term),
-      because: [lastLines.role, handling.receipt])
+      because: [process.lastLines.role, process.handling.receipt])
   }
 
   /// A former leader may still send what it queued, so without the state at the line only a process that never led is wrong.
@@ -228,17 +199,18 @@ final class Roles: EventReader {
   /// - Returns: whether the message can be compared with its sender's state as leader.
   func checkSenderIsLeader(_ message: Message, hasOwnTerm: Bool) -> Bool {
     if hasOwnTerm, implied.role.mayEqual(.leader) { return true }
-    guard hasOwnTerm || roleHistory.hasNeverLed else { return false }
+    guard hasOwnTerm || process.roleHistory.hasNeverLed else { return false }
     recorder.tested()
     refuseNonLeader(
-      sentStatement, in: message.term.value, because: hasOwnTerm ? lastLines.role : lastLines.start)
+      sentStatement, in: message.term.value,
+      because: hasOwnTerm ? process.lastLines.role : process.lastLines.start)
     return false
   }
 
   private func checkIsLeader(_ shown: Statement, in term: Term?) {
     guard let role = implied.lastRole, role.logged.contains(.becomeLeader) else { return }
     recorder.tested()
-    if role.value != .leader { refuseNonLeader(shown, in: term, because: lastLines.role) }
+    if role.value != .leader { refuseNonLeader(shown, in: term, because: process.lastLines.role) }
   }
 
   private func refuseNonLeader(_ shown: Statement, in term: Term?, because cause: Witness?) {
@@ -249,16 +221,16 @@ final class Roles: EventReader {
 
   /// Whether a follower passes on a committed snapshot, as some do to relieve the leader; that is a deviation from Raft §7.
   func isRelayedSnapshot(_ message: Message) -> Bool {
-    guard message.body.type == .installSnapshotRequest, recording.hasEveryMessage, !implied.isExact,
+    guard message.body.type == .installSnapshotRequest, lasting.recording.hasEveryMessage, !implied.isExact,
       let term = message.term.value, let index = message.body.commit,
-      knownCommits.mayHaveLearned(index) || index <= commitBounds.own
+      KnownCommits(step: step).mayHaveLearned(index) || index <= lasting.commitBounds.own
     else { return false }
-    let campaign = campaigns.find(term).map { campaigns[$0] }
+    let campaign = lasting.campaigns.find(term).map { lasting.campaigns[$0] }
     // A server may ask a peer for a chunk before that peer has heard from the leader.
-    let last = inputs.last?.value
+    let last = process.inputs.last?.value
     let wasAsked =
       campaign == nil && last?.body.type == .installSnapshotResponse && last?.term == message.term
-    guard campaign?.leads == nil, following.term == term || wasAsked else { return false }
+    guard campaign?.leads == nil, lasting.following.term == term || wasAsked else { return false }
     let miss = NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(.follower))
     recorder.refute(sentStatement, isCommitted(index, by: term) ? miss.harmless() : miss.inDoubt())
     return true
@@ -266,9 +238,10 @@ final class Roles: EventReader {
 
   /// Whether the server may have committed an index by the rules, and knows no commit of a later term.
   private func isCommitted(_ index: LogIndex, by term: Term) -> Bool {
-    let hasLedLaterTerm = campaigns.all.contains { $0.term > term && $0.leads != nil }
-    guard following.term <= term, !hasLedLaterTerm else { return false }
-    return index <= max(knownCommits.asFollower, commitBounds.own) || index < commitBounds.firstNewIndex
+    let hasLedLaterTerm = lasting.campaigns.all.contains { $0.term > term && $0.leads != nil }
+    guard lasting.following.term <= term, !hasLedLaterTerm else { return false }
+    return index <= max(KnownCommits(step: step).asFollower, lasting.commitBounds.own)
+      || index < lasting.commitBounds.firstNewIndex
   }
 }
 

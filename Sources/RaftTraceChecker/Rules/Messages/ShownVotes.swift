@@ -1,38 +1,15 @@
 /// Finds the vote that a state or a decision shows, and passes it to `Ballots`.
 ///
 /// Raft §5.2 and Figure 2 (RequestVote RPC).
-final class ShownVotes: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let ballots: Ballots
-  private let givenVotes: GivenVotes
-  private let missingSteps: MissingSteps
-  private let terms: Terms
-  @ReadOnly private var handling: Handling
-  @Writable private var implied: TrackedState
-  @Writable private var askedTerm: Term
-  @Writable private var lastLines: LastLines
-  @Writable private var voting: Voting
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    ballots = wiring.ballots
-    givenVotes = wiring.givenVotes
-    missingSteps = wiring.missingSteps
-    terms = wiring.terms
-    _handling = ReadOnly(wiring.state.process.handling)
-    _implied = Writable(wiring.state.implied)
-    _askedTerm = Writable(wiring.state.server.askedTerm)
-    _lastLines = Writable(wiring.state.process.lastLines)
-    _voting = Writable(wiring.state.process.voting)
-  }
+struct ShownVotes: StepReader {
+  let step: ReplayedStep
+  private var ballots: Ballots { Ballots(step: step) }
 
   func noteVoteRequest(_ message: Message) {
-    askedTerm = max(askedTerm, message.term.value ?? .zero)
+    lasting.askedTerm = max(lasting.askedTerm, message.term.value ?? .zero)
     guard implied.logged.contains(.voteRequest) else { return }
-    voting.request = message.term.value.map { Ballot(term: $0, candidate: message.source) }
-    lastLines.voteRequest = event.witness(.received(message))
+    process.voting.request = message.term.value.map { Ballot(term: $0, candidate: message.source) }
+    process.lastLines.voteRequest = event.witness(.received(message))
   }
 
   /// Takes in the vote that a line shows as its server's state.
@@ -44,7 +21,7 @@ final class ShownVotes: EventReader {
     }
     var asked: Term?
     if case .voteDecided(let decision) = event.kind, !decision.isPreVote { asked = decision.term.value }
-    if let asked, let term = implied.loggedTerm, asked > term { terms.observe(term: asked) }
+    if let asked, let term = implied.loggedTerm, asked > term { Terms(step: step).observe(term: asked) }
     guard let term = state.currentTerm.value ?? implied.term, shown != nil || implied.term != nil else {
       return
     }
@@ -60,9 +37,9 @@ final class ShownVotes: EventReader {
       !areOne(shown, event.server)
     {
       let miss = Ballots.missOfUnaskedVote(expected: .server(nil), for: shown)
-      missingSteps.reject(
+      MissingSteps(step: step).reject(
         statement, miss, lacking: MissingStep(.vote, term: term, candidate: shown),
-        because: [lastLines.vote])
+        because: [process.lastLines.vote])
     }
     let isOfThisTerm = state.currentTerm.isKnown || asked == term
     ballots.cast(
@@ -76,22 +53,24 @@ final class ShownVotes: EventReader {
       return
     }
     if let term = implied.loggedTerm, asked > term || asked < term && decision.isGranted {
-      terms.observe(term: asked)
+      Terms(step: step).observe(term: asked)
     }
     guard decision.isGranted else { return }
     let statement = Statement.voted(candidate: decision.candidate, asked)
     if implied.isExact, let term = implied.term, asked != term {
       if asked < term {
         recorder.refute(
-          statement, MessageTerms.missOfTerm(asked, term), because: lastLines.role, handling.receipt)
+          statement, MessageTerms.missOfTerm(asked, term), because: process.lastLines.role,
+          process.handling.receipt)
       }
       return
     }
-    if let request = voting.request, !areOne(decision.candidate, event.server) {
+    if let request = process.voting.request, !areOne(decision.candidate, event.server) {
       recorder.tested()
-      let step = MissingStep(.voteRequest, term: asked, candidate: decision.candidate)
+      let missing = MissingStep(.voteRequest, term: asked, candidate: decision.candidate)
       if let miss = ballots.missOfRequest(request, for: decision.candidate, in: asked) {
-        missingSteps.reject(statement, miss, lacking: step, because: [lastLines.voteRequest])
+        MissingSteps(step: step).reject(
+          statement, miss, lacking: missing, because: [process.lastLines.voteRequest])
       }
     }
     ballots.cast(Ballot(term: asked, candidate: decision.candidate), statement)
@@ -102,14 +81,14 @@ final class ShownVotes: EventReader {
     guard let candidate = report.peer.value, let term = answerLastRequest(of: candidate),
       dialect.coverage == .whole
     else { return nil }
-    givenVotes.enterVote(OwnVote(candidate: candidate, term: term, isImplied: false))
+    GivenVotes(step: step).enterVote(OwnVote(candidate: candidate, term: term, isImplied: false))
     return .voteDecided(VoteDecision(candidate: candidate, term: .known(term), isGranted: true))
   }
 
   /// A vote whose line does not show its term answers the last request, if every request is logged.
   @discardableResult
   private func answerLastRequest(of candidate: ServerID) -> Term? {
-    guard let request = voting.request, request.candidate.map({ areOne($0, candidate) }) == true
+    guard let request = process.voting.request, request.candidate.map({ areOne($0, candidate) }) == true
     else {
       if implied.lastVote?.value.candidate == nil, !implied.isExact { implied.cast(nil) }
       return nil
@@ -117,7 +96,7 @@ final class ShownVotes: EventReader {
     ballots.checkKept(
       request, .voted(candidate: candidate, request.term),
       unless: MissingStep(.voteRequest, candidate: candidate),
-      request: lastLines.voteRequest)
+      request: process.lastLines.voteRequest)
     return request.term
   }
 }

@@ -8,40 +8,22 @@
 ///     {"event":"applied","server":"n1","index":2,"payload":"v1.2"}
 ///     {"event":"applied","server":"n2","index":1,"payload":"v1.1"}
 ///     {"event":"applied","server":"n2","index":3,"payload":"v1.3"}
-final class SkippedCommands: EventReader {
+struct SkippedCommands: StepReader {
   /// How many entries of a gap are compared with what the peers have applied.
   private static let skipMaximum: UInt64 = 8
 
-  let current: CurrentEvent
-  private let recorder: Recorder
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly @Indirect private var ownSnapshots: ProcessSnapshots
-  @Writable @Indirect private var appliedEntries: AppliedEntries
-  @Writable private var appliedCommands: AppliedCommands
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    _carried = ReadOnly(wiring.state.carried)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _ownSnapshots = ReadOnly(wiring.state.process.ownSnapshots)
-    _appliedEntries = Writable(wiring.state.process.appliedEntries)
-    _appliedCommands = Writable(wiring.state.group.appliedCommands)
-  }
+  let step: ReplayedStep
 
   /// Reports a gap before this line in which a peer has applied a command, or else keeps the gap for the peers' later lines.
   func noteSkip(before line: AppliedEntries.Line) {
-    let highest = appliedEntries.highestCommand
-    appliedEntries.highestCommand = max(highest, line.index)
+    let highest = process.appliedEntries.highestCommand
+    process.appliedEntries.highestCommand = max(highest, line.index)
     // The entry comes late, which is reported as such.
     if line.index < highest { return withdrawSkip(of: line.index) }
-    let isOfKilledProcess = line.index == appliedEntries.strays?.lowerBound
+    let isOfKilledProcess = line.index == process.appliedEntries.strays?.lowerBound
     guard let before = precedingLine, !isOfKilledProcess else { return }
-    guard recording.showsEachPromise(dialect) || dialect.isReadAsWritten else { return }
-    let passed = max(highest, appliedEntries.last?.index ?? .zero, lastIndexInSnapshot)
+    guard lasting.recording.showsEachPromise(dialect) || needs.suggests(.everyChange) else { return }
+    let passed = max(highest, process.appliedEntries.last?.index ?? .zero, lastIndexInSnapshot)
     guard line.index > passed.next else { return }
 
     let doubt = doubt(aboutGapBefore: line.index)
@@ -49,17 +31,17 @@ final class SkippedCommands: EventReader {
     for offset in 1...min(Self.skipMaximum, gapLength) {
       let skip = AppliedCommands.Skip(index: passed.adding(offset), before: before, after: line, doubt: doubt)
       let place = AppliedCommands.place(of: skip.index)
-      if let command = appliedCommands.commands[place], command.entry.index == skip.index {
+      if let command = shared.appliedCommands.commands[place], command.entry.index == skip.index {
         return report(skip, appliedAt: command.witness)
       }
-      appliedCommands.skips[place] = skip
+      shared.appliedCommands.skips[place] = skip
     }
   }
 
   /// Reports the server that has skipped the command which this line applies.
   func checkNoPeerSkipped(_ line: AppliedEntries.Line) {
     let place = AppliedCommands.place(of: line.index)
-    guard let skip = appliedCommands.skips.removeValue(forKey: place), skip.index == line.index else {
+    guard let skip = shared.appliedCommands.skips.removeValue(forKey: place), skip.index == line.index else {
       return
     }
     report(skip, appliedAt: line.witness)
@@ -67,9 +49,9 @@ final class SkippedCommands: EventReader {
 
   /// The last line that shows how far the process had come: an apply, or a first start with an empty log (skip-first.ndjson).
   private var precedingLine: Witness? {
-    if let own = appliedEntries.own { return own.witness }
+    if let own = process.appliedEntries.own { return own.witness }
     // A restarted service may begin from its own snapshot.
-    return beganEmpty && recording.restart == nil ? lastLines.start : nil
+    return beganEmpty && lasting.recording.restart == nil ? process.lastLines.start : nil
   }
 
   private var beganEmpty: Bool {
@@ -78,21 +60,21 @@ final class SkippedCommands: EventReader {
   }
 
   private var lastIndexInSnapshot: LogIndex {
-    max(ownSnapshots.restoredIndex, state.snapshotIndex.value ?? .zero)
+    max(process.ownSnapshots.restoredIndex, state.snapshotIndex.value ?? .zero)
   }
 
   /// The kind of line that may be missing in a gap; nil if none can be.
-  private func doubt(aboutGapBefore index: LogIndex) -> DoubtedStep.Reason? {
-    let mayHideSnapshot = recording.mayHaveUnseenRequest && !state.snapshotIndex.isKnown
-    let showsRequests = recording.hasEveryMessage && !mayHideSnapshot
-    let mayBeStray = appliedEntries.strays?.contains(index) == true
+  private func doubt(aboutGapBefore index: LogIndex) -> Needs? {
+    let mayHideSnapshot = lasting.recording.mayHaveUnseenRequest && !state.snapshotIndex.isKnown
+    let showsRequests = lasting.recording.hasEveryMessage && !mayHideSnapshot
+    let mayBeStray = process.appliedEntries.strays?.contains(index) == true
     if showsRequests || kinds.showsLogs, !mayBeStray { return nil }
     let needsNoSnapshot = carried.log.entry(at: index.previous) != nil || showsRequests
-    return needsNoSnapshot ? .unrecordedApply : .unrecordedSnapshot
+    return needsNoSnapshot ? .everyApply : .everySnapshot
   }
 
   private func withdrawSkip(of index: LogIndex) {
-    appliedCommands.skips[AppliedCommands.place(of: index)] = nil
+    shared.appliedCommands.skips[AppliedCommands.place(of: index)] = nil
     recorder.withdrawFindings {
       $0.refutation.rule == .commandIsApplied && $0.refutation.nearMisses[0].expected == .index(index)
     }

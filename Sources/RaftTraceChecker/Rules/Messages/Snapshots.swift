@@ -1,73 +1,40 @@
 /// Snapshots: they cover only committed entries, and are installed only from a leader.
 ///
 /// Raft §7 and Figure 13.
-final class Snapshots: EventReader {
+struct Snapshots: StepReader {
   private static let receivedSnapshotMaximum = 16
 
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let applying: Applying
-  private let knownCommits: KnownCommits
-  private let possibleEntries: PossibleEntries
-  @ReadOnly private var implied: TrackedState
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly private var lastLines: LastLines
-  @ReadOnly @Indirect private var previousState: Cited<Observation>?
-  @Writable @Indirect private var following: Following
-  @Writable private var logHistory: LogHistory
-  @Writable private var handling: Handling
-  @Writable @Indirect private var ownLog: ShownLog
-  @Writable private var commitState: CommitState
-  @Writable @Indirect private var ownSnapshots: ProcessSnapshots
-  @Writable @Indirect private var appliedEntries: AppliedEntries
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    applying = wiring.applying
-    knownCommits = wiring.knownCommits
-    possibleEntries = wiring.possibleEntries
-    _implied = ReadOnly(wiring.state.implied)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _lastLines = ReadOnly(wiring.state.process.lastLines)
-    _previousState = ReadOnly(wiring.state.process.previousState)
-    _following = Writable(wiring.state.server.following)
-    _logHistory = Writable(wiring.state.server.logHistory)
-    _handling = Writable(wiring.state.process.handling)
-    _ownLog = Writable(wiring.state.process.ownLog)
-    _commitState = Writable(wiring.state.process.commitState)
-    _ownSnapshots = Writable(wiring.state.process.ownSnapshots)
-    _appliedEntries = Writable(wiring.state.process.appliedEntries)
-  }
+  let step: ReplayedStep
+  private var knownCommits: KnownCommits { KnownCommits(step: step) }
 
   /// Takes in a snapshot that a leader has sent; the leader's log supplies a term that the message lacks.
   func expect(_ sent: Snapshot, from leader: ShownLog?) {
     var snapshot = sent
     snapshot.lastIncludedTerm = sent.lastIncludedTerm.or(
       Observed(leader?.knownTerm(at: sent.lastIncludedIndex)))
-    handling.pendingSnapshot = snapshot
-    ownSnapshots.restore(through: sent.lastIncludedIndex)
-    ownSnapshots.received.removeAll { $0.lastIncludedIndex == sent.lastIncludedIndex }
-    ownSnapshots.received =
-      ownSnapshots.received.suffix(Self.receivedSnapshotMaximum - 1) + [snapshot]
+    process.handling.pendingSnapshot = snapshot
+    process.ownSnapshots.restore(through: sent.lastIncludedIndex)
+    process.ownSnapshots.received.removeAll { $0.lastIncludedIndex == sent.lastIncludedIndex }
+    process.ownSnapshots.received =
+      process.ownSnapshots.received.suffix(Self.receivedSnapshotMaximum - 1) + [snapshot]
   }
 
   /// Lets an earlier snapshot explain a line that shows it to be installed.
   func resumeSnapshot() {
     var index = kinds.showsLogs ? nil : state.snapshotIndex.value ?? state.commitIndex.value
     if case .snapshotInstalled(let snapshot) = event.kind { index = snapshot.lastIncludedIndex }
-    guard let k = ownSnapshots.received.firstIndex(where: { $0.lastIncludedIndex == index }) else {
+    guard let k = process.ownSnapshots.received.firstIndex(where: { $0.lastIncludedIndex == index }) else {
       return
     }
-    let snapshot = ownSnapshots.received.remove(at: k)
-    guard handling.pendingSnapshot != snapshot else { return }
-    handling.pendingSnapshot = snapshot
-    ownSnapshots.lateIndex = max(ownSnapshots.lateIndex, snapshot.lastIncludedIndex)
+    let snapshot = process.ownSnapshots.received.remove(at: k)
+    guard process.handling.pendingSnapshot != snapshot else { return }
+    process.handling.pendingSnapshot = snapshot
+    process.ownSnapshots.lateIndex = max(process.ownSnapshots.lateIndex, snapshot.lastIncludedIndex)
     // If no event marks the installation, it may have preceded the last request.
     guard !kinds.showsLogs else { return }
-    handling.hasUnknownEffect = true
-    following.acceptable.reach = following.reach
-    following.acceptable.leaderCommit = following.leaderCommit
+    process.handling.hasUnknownEffect = true
+    lasting.following.acceptable.reach = lasting.following.reach
+    lasting.following.acceptable.leaderCommit = lasting.following.leaderCommit
   }
 
   func take(_ snapshot: Snapshot) {
@@ -76,7 +43,7 @@ final class Snapshots: EventReader {
       recorder.recordAsWritten(recorder.finding(.tookSnapshot(snapshot), miss, because: [knownCommits.line]))
     }
     guard followsEachStep else { return }
-    ownSnapshots.floor = max(ownSnapshots.floor, snapshot.lastIncludedIndex)
+    process.ownSnapshots.floor = max(process.ownSnapshots.floor, snapshot.lastIncludedIndex)
     recorder.tested()
     checkOwn(snapshot, .tookSnapshot(snapshot))
   }
@@ -84,15 +51,15 @@ final class Snapshots: EventReader {
   /// A snapshot that a server takes or sends ends with a committed entry of its log.
   func checkOwn(_ snapshot: Snapshot, _ shown: Statement) {
     let index = snapshot.lastIncludedIndex
-    if let commit = knownCommits.atEvent, index > max(commit, ownSnapshots.restoredIndex) {
+    if let commit = knownCommits.atEvent, index > max(commit, process.ownSnapshots.restoredIndex) {
       return recorder.refute(shown, missOfUncommitted(index, commit), because: knownCommits.line)
     }
     guard kinds.showsLogs || event.message != nil, let term = snapshot.lastIncludedTerm.value,
-      ownLog.contains(term, at: index) == false
+      process.ownLog.contains(term, at: index) == false
     else { return }
     let miss = NearMiss(
-      of: .snapshotIsOwn, expected: ownLog.knownTerm(at: index).map { .term($0) }, found: .term(term))
-    recorder.refute(shown, miss, because: lastLines.log)
+      of: .snapshotIsOwn, expected: process.ownLog.knownTerm(at: index).map { .term($0) }, found: .term(term))
+    recorder.refute(shown, miss, because: process.lastLines.log)
   }
 
   private func missOfUncommitted(_ index: LogIndex, _ commit: LogIndex) -> NearMiss {
@@ -103,7 +70,7 @@ final class Snapshots: EventReader {
   func checkShownSnapshot(_ term: Term) {
     guard let index = state.snapshotIndex.value, let commit = state.commitIndex.value, index > commit,
       index > knownCommits.asLeader, !knownCommits.mayHaveLearned(index),
-      index != previousState?.value.snapshotIndex.value
+      index != process.previousState?.value.snapshotIndex.value
     else { return }
     recorder.recordUnlessAlone(
       recorder.finding(.commitIs(commit), missOfUncommitted(index, commit)), in: term)
@@ -112,46 +79,48 @@ final class Snapshots: EventReader {
   func install(_ snapshot: Snapshot) {
     let index = snapshot.lastIncludedIndex
     let shown = Statement.installedSnapshot(snapshot)
-    logHistory.hasOwnLines = true
-    ownSnapshots.restore(through: index)
-    applying.checkOrder(ofSnapshot: index, event.witness(shown))
+    lasting.logHistory.hasOwnLines = true
+    process.ownSnapshots.restore(through: index)
+    Applying(step: step).checkOrder(ofSnapshot: index, event.witness(shown))
     guard followsEachStep else { return }
     recorder.tested()
-    let sent = handling.pendingSnapshot?.lastIncludedIndex
-    let floor = max(commitState.floor, ownSnapshots.floor)
+    let sent = process.handling.pendingSnapshot?.lastIncludedIndex
+    let floor = max(process.commitState.floor, process.ownSnapshots.floor)
     let showsRequest =
-      dialect.showsMessages && !handling.mayFollowUnseenCause && !recording.mayHaveUnseenRequest
+      dialect.showsMessages && !process.handling.mayFollowUnseenCause
+      && !lasting.recording.mayHaveUnseenRequest
     if showsRequest, implied.term != nil, sent != index {
       recorder.refute(
         shown, NearMiss(of: .installIsExplained, expected: sent.map { .index($0) }, found: .index(index)),
-        because: handling.receipt)
+        because: process.handling.receipt)
     } else if index < floor {
       recorder.refute(
-        shown, CommitIndex.missOfFall(from: floor, to: index), because: knownCommits.line, handling.receipt)
+        shown, CommitIndex.missOfFall(from: floor, to: index), because: knownCommits.line,
+        process.handling.receipt)
     }
-    ownSnapshots.floor = max(ownSnapshots.floor, index)
+    process.ownSnapshots.floor = max(process.ownSnapshots.floor, index)
     replaceLog(by: index, snapshot.lastIncludedTerm.value)
     guard !isAfter else { return }
-    commitState.index = nil
-    appliedEntries.current = nil
+    process.commitState.index = nil
+    process.appliedEntries.current = nil
   }
 
   /// Keeps the entries after a snapshot if the log agrees with it, and discards them otherwise.
   private func replaceLog(by index: LogIndex, _ term: Term?) {
-    switch ownLog.contains(term, at: index) {
+    switch process.ownLog.contains(term, at: index) {
     case true?: break
-    case false?: ownLog = ShownLog(last: index, term: term)
+    case false?: process.ownLog = ShownLog(last: index, term: term)
     case nil:
       let end = isAfter ? state.lastHeldIndex : nil
-      ownLog = end.map { ShownLog(last: $0, term: state.lastLogTerm.value) } ?? ShownLog()
-      ownLog.learn(term, at: index)
+      process.ownLog = end.map { ShownLog(last: $0, term: state.lastLogTerm.value) } ?? ShownLog()
+      process.ownLog.learn(term, at: index)
     }
   }
 
   /// The failed requirement if a log that agrees with a snapshot loses the entries after it.
   func missOfDiscarding(through last: LogIndex, for snapshot: Snapshot) -> NearMiss? {
     let index = snapshot.lastIncludedIndex
-    guard index < last, ownLog.contains(snapshot.lastIncludedTerm.value, at: index) == true else {
+    guard index < last, process.ownLog.contains(snapshot.lastIncludedTerm.value, at: index) == true else {
       return nil
     }
     return NearMiss(of: .installKeepsWhatFollows, expected: .index(last), found: .index(index))
@@ -162,15 +131,15 @@ final class Snapshots: EventReader {
   /// - Parameter isCommitted: whether the line shows that the last entry is committed, and so cannot be an older one.
   func contradictedSnapshot(by last: LogPosition, isCommitted: Bool) -> (last: LogPosition, witness: Witness)?
   {
-    guard let sent = logHistory.sentSnapshot?.last, last.index == sent.index else { return nil }
+    guard let sent = lasting.logHistory.sentSnapshot?.last, last.index == sent.index else { return nil }
     recorder.tested()
     guard last.term != sent.term else { return nil }
-    return isCommitted || last.term == .zero || !possibleEntries.mayHaveHeld(last)
-      ? logHistory.sentSnapshot : nil
+    return isCommitted || last.term == .zero || !PossibleEntries(step: step).mayHaveHeld(last)
+      ? lasting.logHistory.sentSnapshot : nil
   }
 
   func refuseSnapshotTerm(_ last: LogPosition, _ shown: Statement) {
-    guard let snapshot = logHistory.sentSnapshot.take() else { return }
+    guard let snapshot = lasting.logHistory.sentSnapshot.take() else { return }
     let miss = NearMiss(of: .installKeepsTerm, expected: .position(snapshot.last), found: .position(last))
     recorder.record(recorder.finding(shown, miss).triggered(by: snapshot.witness))
   }

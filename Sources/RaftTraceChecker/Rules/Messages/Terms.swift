@@ -6,44 +6,9 @@ import SafetyRules
 ///
 /// After a finding, the replay goes on in the term that the line shows, so that one fault is reported once. `TermFallTests` and
 /// `TermAndCampaignTests` test it.
-final class Terms: EventReader {
-  let current: CurrentEvent
-  private let recorder: Recorder
-  private let candidacies: Candidacies
-  private let missingSteps: MissingSteps
-  private let transitions: Transitions
-  @ReadOnly private var carried: CarriedState
-  @ReadOnly private var answered: [OpenRequest]
-  @ReadOnly private var recording: ServerRecording
-  @ReadOnly @Indirect private var inputs: RecentInputs
-  @Writable private var implied: TrackedState
-  @Writable @Indirect private var following: Following
-  @Writable private var refutedTerm: Term?
-  @Writable private var lastLines: LastLines
-  @Writable private var handling: Handling
-  @Writable private var roleHistory: RoleHistory
-  @Writable @Indirect private var ownLog: ShownLog
-  @Writable private var commitState: CommitState
-
-  init(_ wiring: Wiring) {
-    current = wiring.state.current
-    recorder = wiring.recorder
-    candidacies = wiring.candidacies
-    missingSteps = wiring.missingSteps
-    transitions = wiring.transitions
-    _carried = ReadOnly(wiring.state.carried)
-    _answered = ReadOnly(wiring.state.answered)
-    _recording = ReadOnly(wiring.state.server.recording)
-    _inputs = ReadOnly(wiring.state.process.inputs)
-    _implied = Writable(wiring.state.implied)
-    _following = Writable(wiring.state.server.following)
-    _refutedTerm = Writable(wiring.state.server.refutedTerm)
-    _lastLines = Writable(wiring.state.process.lastLines)
-    _handling = Writable(wiring.state.process.handling)
-    _roleHistory = Writable(wiring.state.process.roleHistory)
-    _ownLog = Writable(wiring.state.process.ownLog)
-    _commitState = Writable(wiring.state.process.commitState)
-  }
+struct Terms: StepReader {
+  let step: ReplayedStep
+  private var transitions: Transitions { Transitions(step: step) }
 
   /// Checks the term that a line shows, and then stores it; a line without one may make the term unknown.
   func settleTerm() {
@@ -52,12 +17,13 @@ final class Terms: EventReader {
       transitions.leaveLeadership(mayContinue: true)
       return transitions.loseTerm()
     }
-    if isAfter { handling.highestReceivedTerm = shown }
+    if isAfter { process.handling.highestReceivedTerm = shown }
     if let earlier = carried.after.term, !carried.after.isTermProvisional {
       recorder.credit(.termDoesNotFall)
       if OneVote.judge(term: shown, after: earlier) == .contradicted {
         recorder.violate(
-          .termFell(event.server, from: earlier, to: shown), carried.after.termWitness,
+          .step(.lowersTerm(from: earlier, to: shown, inRestart: false), by: event.server, in: shown),
+          carried.after.termWitness,
           event.witness(.inTerm(shown)))
       }
     }
@@ -67,20 +33,21 @@ final class Terms: EventReader {
   /// Takes in the term that a line shows its server to be in.
   func observe(term shown: Term) {
     guard let last = implied.lastTerm else {
-      roleHistory.firstShownTerm = shown
+      process.roleHistory.firstShownTerm = shown
       return transitions.enter(shown)
     }
     recorder.tested()
-    if let adoption = handling.adopted {
-      handling.adopted = nil
+    if let adoption = process.handling.adopted {
+      process.handling.adopted = nil
       if shown < adoption.term { return refuteKeptTerm(shown, despite: adoption) }
-      lastLines.term = event.witness(ofTerm: shown)
+      process.lastLines.term = event.witness(ofTerm: shown)
     }
     if shown == last.value { return confirm(last) }
     if shown > last.value, implied.term != nil { return rise(from: last.value, to: shown) }
     if OneVote.judge(term: shown, after: last.value) == .contradicted {
       let miss = NearMiss(of: .termDoesNotFall, expected: .term(last.value), found: .term(shown))
-      missingSteps.reject(.inTerm(shown), miss, lacking: MissingStep(.restart), because: [lastLines.term])
+      MissingSteps(step: step).reject(
+        .inTerm(shown), miss, lacking: MissingStep(.restart), because: [process.lastLines.term])
     }
     transitions.enter(shown)
   }
@@ -89,7 +56,7 @@ final class Terms: EventReader {
   private func confirm(_ term: TrackedValue<Term>) {
     implied.enter(term.value)
     guard implied.isExact, !term.isCurrent else { return }
-    if commitState.index == nil { commitState.mayBeOld = true }
+    if process.commitState.index == nil { process.commitState.mayBeOld = true }
     guard let role = implied.lastRole else { return }
     let hasLasted = role.isCurrent || kinds.showsRoles || role.value.isPassive
     implied.assume(hasLasted ? role.value : nil)
@@ -101,7 +68,7 @@ final class Terms: EventReader {
     guard let term = implied.term, showsEveryCause else { return false }
     guard kinds.showsCampaigns, !has(.preVoteRaisesTerm) else { return false }
     guard !mayShowTerm(above: term) else { return false }
-    return handling.highestReceivedTerm <= term && !handling.mayFollowUnseenCause
+    return process.handling.highestReceivedTerm <= term && !process.handling.mayFollowUnseenCause
   }
 
   /// Whether the event itself may belong to a later term.
@@ -120,9 +87,10 @@ final class Terms: EventReader {
   private func rise(from term: Term, to shown: Term) {
     if let role = implied.role, keeps(role, in: shown) {
       let miss = NearMiss(of: .higherTermIsAdopted, expected: .role(.follower), found: .role(role))
-      recorder.refute(.roleIs(role, .known(shown)), miss, because: lastLines.role, handling.receipt)
-    } else if candidacies.showsCampaign {
-      return candidacies.campaign(from: term, to: shown)
+      recorder.refute(
+        .roleIs(role, .known(shown)), miss, because: process.lastLines.role, process.handling.receipt)
+    } else if Candidacies(step: step).showsCampaign {
+      return Candidacies(step: step).campaign(from: term, to: shown)
     } else {
       checkRiseIsExplained(from: term, to: shown)
     }
@@ -132,7 +100,7 @@ final class Terms: EventReader {
 
   /// Whether a server adopts the term of the last message but remains a candidate or leader.
   private func keeps(_ role: Role, in shown: Term) -> Bool {
-    guard handling.causeIsFresh, let cause = handling.cause?.value else { return false }
+    guard process.handling.causeIsFresh, let cause = process.handling.cause?.value else { return false }
     let adoptsTerm = cause.body.bindsReceiver && cause.term == .known(shown)
     // A campaign of its own would show the server's vote for itself.
     guard adoptsTerm, state.votedFor == .known(nil) else { return false }
@@ -142,12 +110,12 @@ final class Terms: EventReader {
   /// A new term comes from a message, and a program that logs its terms shows it first with the step-down.
   private func checkRiseIsExplained(from term: Term, to shown: Term) {
     let isPassive = event.shownRole?.isPassive == true
-    let cause = handling.cause?.value
+    let cause = process.handling.cause?.value
     var miss = NearMiss(of: .termIsExplained, expected: .term(cause?.term.value ?? term), found: .term(shown))
     let isStepDown = event.isRoleChange && isAfter && isPassive
     if implied.loggedTerm != nil, !isStepDown { return rejectUnloggedRise(to: shown, miss) }
 
-    guard showsEveryCause, kinds.showsRoles, isPassive, !handling.mayFollowUnseenCause else { return }
+    guard showsEveryCause, kinds.showsRoles, isPassive, !process.handling.mayFollowUnseenCause else { return }
     // A model may adopt the term of a message that it receives only later.
     if has(.handlesInSteps), dialect.isOrdered { return }
     if let cause {
@@ -158,7 +126,8 @@ final class Terms: EventReader {
         miss.dialectParameter = Divergence.preVoteRaisesTerm.rawValue
       }
     }
-    recorder.refute(.inTerm(shown), miss.harmless(), because: lastLines.role, handling.receipt)
+    recorder.refute(
+      .inTerm(shown), miss.harmless(), because: process.lastLines.role, process.handling.receipt)
   }
 
   /// Reports the missing line of a campaign or a change of term, which is harmless for a follower.
@@ -168,8 +137,8 @@ final class Terms: EventReader {
     let keepsRole = implied.lastRole.map { $0.value.isActive && $0.rulesOut(.becomeFollower) } ?? false
     let isFollower = !campaigned && !keepsRole
     let missing = MissingStep(campaigned ? .becomeCandidate : .termChange, term: shown)
-    missingSteps.reject(
-      .inTerm(shown), miss.harmless(if: isFollower), lacking: missing, because: [lastLines.term])
+    MissingSteps(step: step).reject(
+      .inTerm(shown), miss.harmless(if: isFollower), lacking: missing, because: [process.lastLines.term])
   }
 
   // MARK: - A term that is not adopted
@@ -180,25 +149,29 @@ final class Terms: EventReader {
     var miss = NearMiss(of: .higherTermIsAdopted, expected: .term(adoption.term), found: .term(shown))
     if ignored?.isKnownDivergence != true { miss.dialectParameter = nil }
     recorder.refute(
-      .inTerm(shown), miss.harmless(if: ignored != nil), because: ignored?.message ?? handling.receipt)
+      .inTerm(shown), miss.harmless(if: ignored != nil), because: ignored?.message ?? process.handling.receipt
+    )
     transitions.enter(shown)
     implied.restoreVote(of: adoption.earlier)
-    lastLines.vote = adoption.voteLine
-    guard ignored != nil else { return following.hasKeptTerm = true }
+    process.lastLines.vote = adoption.voteLine
+    guard ignored != nil else { return lasting.following.hasKeptTerm = true }
     // Go on as if the message had been lost, so that the server's further steps in its old term are still checked.
     implied.restoreRole(of: adoption.earlier)
     if implied.role == .leader { return transitions.beginLeadership(of: shown) }
-    if adoption.isBlurred { handling.loseEffect(on: &ownLog, after: commitState.floor) }
+    if adoption.isBlurred {
+      process.handling.loseEffect(on: &process.ownLog, after: process.commitState.floor)
+    }
   }
 
   /// A server has adopted the term of the leader whose entries it has stored.
   func checkAdopted(_ term: Term, storing last: LogPosition) {
-    let hasHeardSinceStart = recording.restart == nil || inputs.last != nil
-    let isOfLaterLeader = last.term > term && last.term <= following.term
-    guard isOfLaterLeader, hasHeardSinceStart, !following.hasKeptTerm else { return }
-    following.hasKeptTerm = true
+    let hasHeardSinceStart = lasting.recording.restart == nil || process.inputs.last != nil
+    let isOfLaterLeader = last.term > term && last.term <= lasting.following.term
+    guard isOfLaterLeader, hasHeardSinceStart, !lasting.following.hasKeptTerm else { return }
+    lasting.following.hasKeptTerm = true
     let miss = NearMiss(of: .higherTermIsAdopted, expected: .term(last.term), found: .term(term))
-    recorder.record(recorder.finding(.inTerm(term), miss).triggered(by: inputs.source(of: following.term)))
+    recorder.record(
+      recorder.finding(.inTerm(term), miss).triggered(by: process.inputs.source(of: lasting.following.term)))
   }
 
   /// Tests a consent that carries a lower term than its request.
@@ -212,19 +185,20 @@ final class Terms: EventReader {
     let entered = lowersTerm ? answered.first?.entered : nil
     let request = answered.last?.line.receipt
     // The term may be unset, or a restart may have lost it.
-    guard let entered, term > .zero, recording.hasEveryMessage, !entered.isFromEarlierProcess else {
+    guard let entered, term > .zero, lasting.recording.hasEveryMessage, !entered.isFromEarlierProcess else {
       let miss = entered == nil ? deviation : deviation.inDoubt()
       return recorder.record(recorder.finding(sentStatement, miss, because: [entered?.witness, request]))
     }
     // Each further response in that state would repeat the finding.
-    guard refutedTerm != entered.term else { return }
-    refutedTerm = entered.term
+    guard lasting.refutedTerm != entered.term else { return }
+    lasting.refutedTerm = entered.term
     let rule: Rule = entered.isShown ? .termDoesNotFall : .higherTermIsAdopted
     recorder.tested(rule)
     let miss = NearMiss(of: rule, expected: .term(entered.term), found: .term(term))
     let found = recorder.finding(sentStatement, miss, because: [entered.witness]).triggered(by: request)
     guard entered.isShown else { return recorder.record(found) }
-    recorder.record(found.violating(.termFell(event.server, from: entered.term, to: term)))
+    let fault = RuleFault.lowersTerm(from: entered.term, to: term, inRestart: false)
+    recorder.record(found.violating(.step(fault, by: event.server, in: term)))
   }
 }
 

@@ -51,7 +51,7 @@ struct CommitJudge {
 
     let isDisowned = isDisownedByCurrentLeaders(entry, of: log)
     let support = commits.support(for: entry, needsEntry: isDisowned)
-    guard support != .supported, judge.assumes(.writing) else { return .init(support) }
+    guard support != .supported, judge.assumes(.everyChange) else { return .init(support) }
     guard support == .contradicted || isDisowned else { return .unknown }
 
     let ownTerms = entry.term.value.map { $0...$0 } ?? log.possibleTerms(at: index)
@@ -120,14 +120,14 @@ struct CommitJudge {
     guard step.before.leads, step.before.term == term, step.after.deed != .sendsAsLeader else { return false }
     // What an event does may happen in a later term than the state before it.
     if step.after.followsOwnState { return step.latestTerm == term && step.before.showsCommit }
-    if step.after.deed == .commits, judge.assumes(.writing) { return true }
+    if step.after.deed == .commits, judge.assumes(.everyChange) { return true }
     return step.after.isTermExact && step.before.showsCommit
   }
 
   /// The entry's term from the line of the commit, from the log, or from the log's end at the election.
   private var entryTermBound: EntryTerm? {
     if let quotedTerm { return EntryTerm(term: quotedTerm) }
-    let recordsAppends = judge.assumes(.writing) && judge.record.kinds.hasAppendLines
+    let recordsAppends = judge.assumes(.everyChange) && judge.record.kinds.hasAppendLines
     let isLogWritten = recordsAppends && step.after.logBasis != .inferred
     let log = isLogWritten ? step.after.log : judge.log(at: step.place)
     if let known = log.term(at: index) {

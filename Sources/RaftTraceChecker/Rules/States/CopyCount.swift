@@ -29,6 +29,11 @@ struct CopyCount {
   }
 
   func copy(of entry: LogPosition, at server: ServerID) -> ShownCopy {
+    let shown = shownCopy(of: entry, at: server)
+    return shown.copy == .absent && step.mayFollowUnreadLog ? (.unknown, nil) : shown
+  }
+
+  private func shownCopy(of entry: LogPosition, at server: ServerID) -> ShownCopy {
     let isLeader = server == step.server
     if let place = judge.record.copy(of: entry, at: server) {
       if !isLeader, step.comesTooEarly(for: .copy(entry), at: place) { return (.absent, place) }
@@ -37,7 +42,7 @@ struct CopyCount {
       return (.stored(in: term), place)
     }
     if isLeader || hasAcknowledged(entry, server) { return (.stored(in: entry.term), nil) }
-    guard judge.assumes(.writing), let last = lastPlace(of: server, upTo: entry.term) else {
+    guard judge.assumes(.everyChange), let last = lastPlace(of: server, upTo: entry.term) else {
       return (.unknown, nil)
     }
     return absence(of: entry, after: last)
@@ -59,7 +64,7 @@ struct CopyCount {
 
   /// Whether a server prints each step, and has a state after the one in which it would have stored an entry.
   private func wouldHavePrinted(_ entry: LogPosition, _ server: ServerID) -> Bool {
-    guard judge.record.kinds.hasOnlyStates, judge.assumes(.promptness) else { return false }
+    guard judge.record.kinds.statesShow(.log), judge.assumes(.promptness) else { return false }
     guard let last = lastPlace(of: server, upTo: entry.term) else { return false }
     return step.isOutlasted(by: last) || judge.record.place(after: last) != nil
   }
@@ -111,12 +116,12 @@ struct CopyCount {
   /// Whether a follower that stores an entry writes a line for its reply or its append.
   private var wouldShowCopy: Bool {
     if judge.record.kinds.hasAcknowledgements { return true }
-    return judge.record.coverage.followersAppend && judge.record.kinds.isReadAsWritten
+    return judge.record.coverage.followersAppend && judge.record.kinds.needs.suggests(.everyChange)
   }
 
   private var showsEachChangeOfLog: Bool {
     let kinds = judge.record.kinds
-    if kinds.hasOnlyStates { return true }
+    if kinds.statesShow(.log) { return true }
     guard kinds.hasAppendLines else { return false }
     if kinds.omitsEntries, !judge.assumes(.inference) { return false }
     return recordsAppendsOfFollowers || kinds.isOrdered
@@ -164,9 +169,9 @@ struct CopyCount {
   /// The lines that show a server's copy or its absence.
   func lines(about entry: LogPosition, at server: ServerID) -> [Witness?] {
     guard var place = copy(of: entry, at: server).place else { return [] }
-    let hasOnlyStates = judge.record.kinds.hasOnlyStates
+    let statesShowLog = judge.record.kinds.statesShow(.log)
     // A state that still lacks the entry says more than the late copy.
-    if hasOnlyStates, step.comesTooEarly(for: .copy(entry), at: place),
+    if statesShowLog, step.comesTooEarly(for: .copy(entry), at: place),
       judge.record[place].mayHaveStored(entry)
     {
       place = place.previous ?? place
@@ -177,7 +182,7 @@ struct CopyCount {
       return [judge.record.witness(.inTerm(state.term), at: place), log]
     }
     // Of the lines that repeat a state without the entry, the last is the strongest evidence.
-    if hasOnlyStates, state.deed == .shows, !state.mayHaveStored(entry) { log?.position = state.lastPosition }
+    if statesShowLog, state.deed == .shows, !state.mayHaveStored(entry) { log?.position = state.lastPosition }
     return [log]
   }
 }

@@ -29,7 +29,8 @@ struct ElectionBallots {
     }
     if judge.record.hasReply(of: voter, to: step.server, in: term) { return (true, nil) }
 
-    let rival = judge.assumes(.writing) && hasUnbrokenHistory(voter) ? stay.first(where: votesForRival) : nil
+    let rival =
+      judge.assumes(.everyChange) && hasUnbrokenHistory(voter) ? stay.first(where: votesForRival) : nil
     if isLeader {
       // A leader has voted for itself, unless it had voted for a rival by then.
       guard let rival else { return (true, stay.first) }
@@ -71,7 +72,7 @@ struct ElectionBallots {
   private func mayHideVote(_ voter: ServerID, among stay: [Place]) -> Bool {
     // A vote whose line lacks a term may be of any.
     if judge.record.hasReply(of: voter, to: step.server, in: .zero) { return true }
-    guard judge.record.kinds.hasOnlyStates, judge.record.coverage.showsVotes else { return false }
+    guard judge.record.kinds.statesShow(.vote), judge.record.coverage.showsVotes else { return false }
     guard let unread = stay.first(where: { judge.record[$0].hidesVote }) else { return false }
     return !step.comesTooEarly(for: .vote(term), at: unread)
   }
@@ -80,12 +81,13 @@ struct ElectionBallots {
 
   /// Whether a server that shows no vote gave none.
   private func absence(ofVoteOf voter: ServerID, among stay: [Place]) -> Ballot {
-    guard judge.assumes(.writing), let history = judge.record.histories(of: voter).sole else {
+    guard judge.assumes(.everyChange), let history = judge.record.histories(of: voter).sole else {
       return Self.unknown
     }
     let coverage = judge.record.coverage
     let earlier = judge.record.lastPlace(inHistory: history, before: term)
-    let unvoted = trustsEmptyVotes ? stay.filter { judge.record[$0].vote == .known(nil) } : []
+    let unvoted =
+      trustsEmptyVotes ? stay.filter { judge.record[$0].vote == .known(nil) && !mayHideGivenVote($0) } : []
 
     // A line shows the server after the election, still in an earlier term or without a vote.
     let onlyAdvances = hasUnbrokenHistory(voter) && !coverage.historiesWithFalls.contains(history)
@@ -99,6 +101,17 @@ struct ElectionBallots {
     return recordsVote(in: stay, unvoted: unvoted) ? (false, nil) : Self.unknown
   }
 
+  /// Whether a server may have given and cleared a vote in one step; it can have done so only once the campaign has begun.
+  private func mayHideGivenVote(_ place: Place) -> Bool {
+    guard judge.record.coverage.clearsGivenVotes else { return false }
+    guard judge.assumes(.order), let first = judge.record.places(of: step.server, in: term).first else {
+      return true
+    }
+    let campaign = judge.record[first]
+    let state = judge.record[place]
+    return state.position.file != campaign.position.file || state.lastRank > campaign.rank
+  }
+
   private func outlastsElection(_ place: Place) -> Bool {
     judge.record[place].isTermExact && step.isOutlasted(by: place)
   }
@@ -108,7 +121,7 @@ struct ElectionBallots {
     let kinds = judge.record.kinds
     guard judge.record.coverage.showsVotes else { return false }
     if judge.record.coverage.clearsVotesInTerm, !kinds.isComplete { return false }
-    return kinds.hasOnlyStates || kinds.hasVoteLines
+    return kinds.statesShow(.vote) || kinds.hasVoteLines
   }
 
   /// Whether a vote would have had a line among a server's states of the term.
@@ -116,7 +129,7 @@ struct ElectionBallots {
     let kinds = judge.record.kinds
     if kinds.hasVoteLines { return true }
     if kinds.hasVoteReplies, judge.assumes(.inference) { return true }
-    guard kinds.hasOnlyStates, judge.record.coverage.showsVotes || kinds.isComplete else { return false }
+    guard kinds.statesShow(.vote), judge.record.coverage.showsVotes || kinds.isComplete else { return false }
     if let arrival = stay.first, step.comesTooEarly(for: .vote(term), at: arrival) { return true }
     let printedCount = stay.count { judge.record[$0].deed != .mayStart }
     return printedCount == unvoted.count

@@ -43,7 +43,7 @@ struct ElectionJudge {
   /// Whether the term of the election is known, from its own line or from its campaign.
   private var showsItsTerm: Bool {
     if step.after.isTermExact || step.after.deed == .sendsAsLeader { return true }
-    guard judge.assumes(.writing) else { return false }
+    guard judge.assumes(.everyChange) else { return false }
     let campaign = step.past.prefix { judge.record[$0].role == .candidate }
     return campaign.contains { judge.record[$0].isTermExact || judge.record[$0].deed == .sendsVoteRequest }
   }
@@ -61,9 +61,25 @@ struct ElectionJudge {
     guard let short = step.voters?.shortfall(ballots.mayHaveVoted) else { return nil }
     let supporters = short.voters.filter(ballots.mayHaveVoted)
     let known = supporters.filter { ballots.ballot(of: $0).isGiven == true }
-    let tally = RuleFault.Tally(supporters: supporters, shown: known, voterCount: short.count)
-    let votes = short.voters.map { ballots.ballot(of: $0).place.map(judge.record.voteWitness) }
-    return step.wrong(.fewVotes(tally), shown, because: votes)
+    var tally = RuleFault.Tally(supporters: supporters, shown: known, voterCount: short.count)
+    let clearings = short.voters.filter { !supporters.contains($0) }.compactMap(clearedVote)
+    let forgetful = clearings.map(judge.record.server)
+    let wouldHaveQuorum = step.voters?.shortfall((supporters + forgetful).contains) == nil
+    if wouldHaveQuorum { tally.forgetful = forgetful }
+    let places = short.voters.map { ballots.ballot(of: $0).place } + (wouldHaveQuorum ? clearings : [])
+    return step.wrong(.fewVotes(tally), shown, because: places.map { $0.map(witness(ofBallotAt:)) })
+  }
+
+  /// A state of an earlier term shows only that its server is still there.
+  private func witness(ofBallotAt place: Place) -> Witness {
+    let own = judge.record[place].term
+    return own < term ? judge.record.witness(.inTerm(own), at: place) : judge.record.voteWitness(at: place)
+  }
+
+  /// The first state in which a voter no longer has its vote of this term, so that it can give another.
+  private func clearedVote(of voter: ServerID) -> Place? {
+    let sinceVote = judge.record.places(of: voter, in: term).drop { judge.record[$0].votedFor == nil }
+    return sinceVote.first { judge.record[$0].vote == .known(nil) && !step.precedes($0) }
   }
 
   /// The faults of a server that leads a term in which it did not campaign.
@@ -86,8 +102,15 @@ struct ElectionJudge {
 
     // A leader adopts a later term and stays leader.
     guard inTerm.isEmpty, isOutvoted, let former else { return nil }
-    guard judge.record.coverage.showsVotes, step.after.votedFor != step.server else { return nil }
+    let wouldShowCampaign =
+      judge.record.coverage.showsVotes
+      || judge.assumes(.inference) && step.trustsAbsence && showsCampaign(of: former)
+    guard wouldShowCampaign, step.after.votedFor != step.server else { return nil }
     return step.wrong(.keepsOffice(of: former.term), shown, because: [election])
+  }
+
+  private func showsCampaign(of office: TermRecord.Office) -> Bool {
+    office.stay.places.contains { judge.record[$0].role == .candidate }
   }
 
   /// The server's leadership in the state before this one; nil if it did not lead then.
@@ -100,7 +123,7 @@ struct ElectionJudge {
   private func withStaleLog(_ shown: Witness) -> RecordJudge.Outcome? {
     let kinds = judge.record.kinds
     let comparesWholeLogs = !kinds.divergences.contains(.comparesCommittableLogs) && !kinds.rollsBack
-    guard judge.assumes(.writing), comparesWholeLogs else { return nil }
+    guard judge.assumes(.everyChange), comparesWholeLogs else { return nil }
     guard let own = judge.candidacy(of: step.server, in: term) else { return nil }
     // The first voter that is left out.
     var ahead: (place: Place, last: LogPosition)?

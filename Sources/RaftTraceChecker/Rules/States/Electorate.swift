@@ -17,6 +17,8 @@ struct Electorate: Sendable {
   private var isGivenByOption = false
   /// Whether the members may have changed without a line.
   private var isInDoubt = false
+  /// Whether the only line about the members comes after an election.
+  private var mayHaveAddedVoter = false
   /// The servers that are shown or named, and no learners.
   private(set) var shown: [ServerID] = []
 
@@ -34,9 +36,15 @@ struct Electorate: Sendable {
     }
     configurations = withCanonicalNames.uniqued
     let members = Set(all.flatMap { $0.voters + $0.outgoingVoters + $0.learners }.map(symbols.canonical))
-    isInDoubt = symbols.run.guessesVoters || mayLackConfiguration(in: record, members: members)
+    // A line that lists the shown servers only after an election says no more than that one of them may have been added.
+    let listsShownServers = configurations.map { Set($0.voters + $0.outgoingVoters) } == [Set(record.servers)]
+    let isJoint = configurations.contains { !$0.outgoingVoters.isEmpty }
+    mayHaveAddedVoter =
+      record.kinds.statesShow(.standing) && listsShownServers && !isJoint && !record.showsInitialConfiguration
+    if mayHaveAddedVoter { configurations = [] }
+    isInDoubt = record.recording.denies(.configurations) || mayLackConfiguration(in: record, members: members)
     if configurations.isEmpty { declared = declaredVoters(in: record, symbols) }
-    isGivenByOption = symbols.run.voters != nil
+    isGivenByOption = record.recording.voters != nil
   }
 
   /// Whether some server may have used a configuration that no line shows.
@@ -52,13 +60,13 @@ struct Electorate: Sendable {
 
   /// The voters by `--voters`, or else by `--every-step`.
   private func declaredVoters(in record: TermRecord, _ symbols: TraceSymbols) -> Voters? {
-    switch symbols.run.voters {
+    switch record.recording.voters {
     case .count(let count)?: return .count(count, among: record.coverage.learners.union(shown).sorted())
     case .names(let names)?: return .count(names.count, among: names.compactMap(symbols.knownServer).uniqued)
     case nil:
-      guard symbols.run.declaresEveryStep else { return nil }
+      guard record.recording.grants(.voters) else { return nil }
       // An excerpt may have no line of a voter that the whole input shows.
-      let promised = symbols.run.declaredConfigurations[record.group].map { symbols[$0].voters } ?? []
+      let promised = record.recording.configurations[record.group].map { symbols[$0].voters } ?? []
       let voters = Set(shown + promised.map(symbols.canonical)).subtracting(record.coverage.learners).sorted()
       return .count(voters.count, among: voters)
     }
@@ -76,14 +84,14 @@ struct Electorate: Sendable {
   }
 
   /// Nil if they are unknown.
-  func voters(at place: TermRecord.Place, in record: TermRecord, _ assumptions: Assumptions) -> Voters? {
+  func voters(at place: TermRecord.Place, in record: TermRecord, _ assumptions: Needs) -> Voters? {
     if let lookup { return .configurations(lookup(record.server(at: place), record[place].position)) }
     if let declared { return allowingForAddedVoter(declared, at: place, in: record, assumptions) }
     guard configurations.isEmpty else { return configurations(at: place, in: record, assumptions) }
     guard assumptions.contains(.voters) else { return nil }
     let present = shown.filter { !joinsLater($0, than: place, in: record) }
     guard present.count > 1 else { return nil }
-    let assumesAllShown = !assumptions.isDisjoint(with: [.inference, .ending])
+    let assumesAllShown = !assumptions.isDisjoint(with: [.inference, .lastLines])
     if assumesAllShown, present.count > 2 { return .count(present.count, among: present) }
     // An even number of servers may lack one that has no lines.
     let oddCount = present.count | 1
@@ -92,9 +100,9 @@ struct Electorate: Sendable {
 
   /// A quorum was smaller before an even number of voters was reached, so a proof must allow for that one.
   private func allowingForAddedVoter(
-    _ voters: Voters, at place: TermRecord.Place, in record: TermRecord, _ assumptions: Assumptions
+    _ voters: Voters, at place: TermRecord.Place, in record: TermRecord, _ assumptions: Needs
   ) -> Voters {
-    guard record.kinds.mayHaveAddedVoter, !isGivenByOption, case .count(let count, let servers) = voters,
+    guard mayHaveAddedVoter, !isGivenByOption, case .count(let count, let servers) = voters,
       count.isMultiple(of: 2)
     else { return voters }
     let areAllVoters =
@@ -103,7 +111,7 @@ struct Electorate: Sendable {
   }
 
   /// Whether no server without lines can have led a term.
-  func areAllShown(in record: TermRecord, _ assumptions: Assumptions) -> Bool {
+  func areAllShown(in record: TermRecord, _ assumptions: Needs) -> Bool {
     if lookup != nil { return true }
     var voters = shown + configurations.flatMap(\.voters)
     if case .count(let count, let named)? = declared {
@@ -116,7 +124,7 @@ struct Electorate: Sendable {
   }
 
   /// A server may report a configuration before or after it uses it, unless the line of the step states it.
-  private func configurations(at place: TermRecord.Place, in record: TermRecord, _ assumptions: Assumptions)
+  private func configurations(at place: TermRecord.Place, in record: TermRecord, _ assumptions: Needs)
     -> Voters?
   {
     let isInferred = assumptions.contains(.inference)
@@ -124,7 +132,7 @@ struct Electorate: Sendable {
     let mayHaveChangedInGap = state.configuration == nil && record.histories[place.history].hasGap
     let isUncertain = isInDoubt || mayHaveChangedInGap
     if isUncertain, !isInferred { return nil }
-    let isStated = state.statesConfiguration && assumptions.contains(.absence) && !state.followsDropped
+    let isStated = state.statesConfiguration && assumptions.contains(.everyStep) && !state.followsDropped
     guard configurations.count > 1, isStated || isInferred else { return .configurations(configurations) }
     let own = [place.previous, place].compactMap { $0.flatMap { record[$0].configuration } }
     return .configurations(own.compactMap { record.configurations[$0] })
@@ -154,8 +162,7 @@ extension TermRecord {
 
   /// False if lines show only changes, so that a server may use, or return to, the configuration before them.
   fileprivate var showsInitialConfiguration: Bool {
-    if kinds.hasInitialConfigurationLine { return true }
-    return histories.contains { history in
+    histories.contains { history in
       guard let first = history.states.first(where: { $0.configuration != nil }) else { return false }
       let firstLedTerm = offices.first?.term ?? Term(.max)
       return first.statesConfiguration || first.term < firstLedTerm

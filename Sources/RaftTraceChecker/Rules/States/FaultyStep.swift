@@ -15,10 +15,10 @@ package struct FaultyStep: Hashable, Sendable {
   /// The lines that show the step to be wrong, and to matter.
   package var evidence: [Witness]
   /// The undeclared assumptions without which the step may be right.
-  package var needs: Assumptions = []
+  package var needs: Needs = []
   /// The indices that the step adds, removes or commits.
   package internal(set) var indices: ClosedRange<LogIndex>?
-  let place: TermRecord.Place
+  var place: TermRecord.Place
   package var answers: [Answer] = []
   /// Whether the server's volatile state is reset at this step, although no line marks a restart.
   package var seemsRestarted = false
@@ -35,16 +35,25 @@ package struct FaultyStep: Hashable, Sendable {
   /// Whether it can decide a verdict; otherwise the replay judges the step, and it only explains damage.
   var bearsOnVerdict = false
 
+  /// How many servers were taken for the voters, if the step is only suspected.
+  package internal(set) var assumedVoterCount = 0
+
+  /// Whether it departs from Figure 2 even if a habit makes it harmless, so that only its harm is in doubt.
+  package var isDeviation: Bool {
+    guard case .forgetsVote(_, inRestart: false) = fault else { return false }
+    return !seemsRestarted
+  }
+
   /// Whether damage leaves no other reading of the step.
   package var isCertain: Bool {
     switch fault {
     case .fewVotes, .fewCopies: needs.isSubset(of: .noHabits)
-    default: needs.isSubset(of: [.writing, .noHabits])
+    default: needs.isSubset(of: [.everyChange, .noHabits])
     }
   }
 
   /// Whether it only lacks support, and no line contradicts it.
-  package var restsOnAbsence: Bool { !needs.isDisjoint(with: [.absence, .ending, .promptness]) }
+  package var restsOnAbsence: Bool { !needs.isDisjoint(with: [.everyStep, .lastLines, .promptness]) }
 
   /// The order of Raft's proof.
   func precedes(_ other: FaultyStep, _ order: LineOrder = LineOrder()) -> Bool {
@@ -58,42 +67,36 @@ package struct FaultyStep: Hashable, Sendable {
     var refutation = Finding(
       group: group, step: step, nearMisses: [miss],
       causes: evidence.filter { $0.position != step.position })
-    refutation.recordedFault = fault
-    refutation.recordedTerm = term
+    refutation.recorded = self
     return refutation
   }
 
-  /// The same fault in the terms of the property that repeats its rule.
-  package var clash: Clash? {
-    let server = step.server
-    switch fault {
-    case .votesForStaleLog(let candidate, let theirs, let own):
-      return .voteForStaleLog(
-        voter: server, candidate: candidate, candidateLog: LogEnd(theirs), voterLog: LogEnd(own))
-    case .fewVotes(let tally):
-      return .electedWithoutQuorum(server, term, votes: tally.supporters.count, voters: tally.voterCount)
-    case .fewCopies(let index, let tally):
-      return .committedWithoutQuorum(
-        server, index, term, acknowledgements: tally.supporters.count, voters: tally.voterCount)
-    case .commitsOldTerm(let entry, _):
-      return .commitsOldTerm(leader: server, term, entry.index, entryTerm: entry.term)
-    default: return needs.isEmpty ? clashOfStates : nil
-    }
+  /// The same as a finding that is proven only if something else is true.
+  func refutation(needing open: Needs) -> Finding {
+    var finding = refutation
+    finding.needs = open
+    return finding
   }
 
-  /// What two states of the server contradict; nil if the replay judges the step.
-  var clashOfStates: Clash? {
-    guard bearsOnVerdict else { return nil }
-    let server = step.server
-    switch fault {
-    case .lowersTerm(let had, let now, inRestart: false): return .termFell(server, from: had, to: now)
-    case .lowersCommit(let had, let now): return .commitFell(server, from: had, to: now)
-    case .votesTwice(let first, let second): return .twoVotes(voter: server, first, second, term)
-    case .forgetsVote(let first, inRestart: false):
-      guard let laterVote else { return .voteForgotten(voter: server, given: first, now: nil, term) }
-      return .twoVotes(voter: server, first, laterVote, term)
-    default: return nil
-    }
+  /// The values with which it violates the property that repeats its rule; nil if the replay judges that property.
+  package var clash: Clash? {
+    let needsOtherServers = [.voteUpToDate, .leaderHasQuorum, .commitQuorum, .commitCurrentTerm].contains(
+      fault.property)
+    let isProvenByStates = needs.isEmpty && doubtedProperty != nil
+    return needsOtherServers || isProvenByStates ? .step(outcome, by: step.server, in: term) : nil
+  }
+
+  /// The property that two states of the server violate, unless a habit explains them.
+  var doubtedProperty: PropertyKind? {
+    let comparesOwnStates = [.termMonotonic, .voteDurable, .oneVotePerTerm, .commitMonotonic, .applyInOrder]
+      .contains(fault.property)
+    return bearsOnVerdict && comparesOwnStates && !fault.isInRestart ? outcome.property : nil
+  }
+
+  /// A cleared vote that another one follows amounts to two votes.
+  private var outcome: RuleFault {
+    guard case .forgetsVote(let first, _) = fault, let laterVote else { return fault }
+    return .votesTwice(first: first, second: laterVote)
   }
 
   /// The rule about restarts also applies where no line marks one.
@@ -113,7 +116,8 @@ package struct FaultyStep: Hashable, Sendable {
     case .lowersCommit(let had, let index), .lowersApplied(let had, let index):
       return miss(.index(had), .index(index))
     case .appliesAgain(let index, let last): return miss(.index(last.next), .index(index))
-    case .votesForStaleLog(_, let theirs, let own): return miss(.position(own), .position(theirs))
+    case .votesForStaleLog(_, let theirs, let own):
+      return miss(own.position.map { .position($0) }, theirs.position.map { .position($0) })
     case .fewVotes(let tally), .fewCopies(_, let tally):
       return miss(.count(tally.needed), .servers(tally.supporters))
     case .keepsOffice: return miss(.role(.follower), .role(.leader))

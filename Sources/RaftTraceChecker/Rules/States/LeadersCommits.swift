@@ -59,7 +59,7 @@ struct LeadersCommits {
 
   /// Whether a leader's commit may show only with its next entry, as in states that are printed when they are saved.
   private var mayShowCommitsLate: Bool {
-    guard judge.record.kinds.hasOnlyStates, !judge.assumes(.inference) else { return false }
+    guard judge.record.kinds.statesShow(.commit), !judge.assumes(.inference) else { return false }
     return judge.record.coverage.showsCommitsLate
   }
 
@@ -73,7 +73,7 @@ struct LeadersCommits {
   private func recordsEachCommit(until last: Place) -> Bool {
     let kinds = judge.record.kinds
     if judge.record.coverage.showsLeadersCommits, kinds.hasCommitLines, !kinds.hasReplies { return true }
-    guard kinds.hasOnlyStates, !mayShowCommitsLate else { return false }
+    guard kinds.statesShow(.commit), !mayShowCommitsLate else { return false }
     return judge.record[last].showsCommit
   }
 

@@ -95,11 +95,17 @@ struct LogJudge {
       return step.wrong(.lacksEntry(first), shown, because: [origin], indices: indices)
     }
     if let former = earlierLeader(replacing: removed) {
-      let fault = RuleFault.followsEarlierLeader(removed, leader: former.server, led: former.term)
+      let stepDown = judge.record.places(of: former.server, in: step.after.term).first
+      // The order of the lines need not be declared for them to make one reading unlikely.
+      let ordered = RecordedStep(at: step.place, by: judge.assuming(.order))
+      let earlierStepDown = stepDown.flatMap { ordered?.precedes($0) == false ? $0 : nil }
+      let fault = RuleFault.followsEarlierLeader(
+        removed, leader: former.server, led: former.term, mayHaveSentLater: earlierStepDown != nil)
       let arrival = judge.record.places(of: step.server, in: step.before.term).first.map {
         judge.record.witness(.inTerm(step.before.term), at: $0)
       }
-      let lines = [origin, arrival] + lines(of: former, at: new.reach)
+      let lines =
+        [origin, arrival, earlierStepDown.map(judge.record.roleWitness)] + lines(of: former, at: new.reach)
       return step.wrong(fault, shown, because: lines, indices: indices)
     }
     let office = offices.last { $0?.server != step.server } ?? nil
@@ -123,7 +129,7 @@ struct LogJudge {
   /// Whether a restart, which printed states need not show, may have lost a copy that was not written yet.
   private func mayBeUnwritten(losesOwnCommit: Bool) -> Bool {
     if judge.assumes(.noHabits) { return false }
-    guard judge.record.kinds.hasOnlyStates else { return restart != nil }
+    guard judge.record.kinds.statesShow(.log) else { return restart != nil }
     guard step.isInTime else { return true }
     let isUnmarked = restart.map { judge.record[$0].deed == .mayStart } ?? true
     if isUnmarked, judge.excludes(.restartsWithoutMark) { return false }
@@ -137,7 +143,7 @@ struct LogJudge {
   private func losesOwnCommit(from first: LogIndex) -> Bool {
     let history = judge.record.histories[step.place.history]
     let earlier = history.stateBeforeRestart(shownAt: step.place.index) ?? step.before
-    return judge.record.kinds.hasOnlyStates && first <= earlier.commitIndex
+    return judge.record.kinds.statesShow(.log) && first <= earlier.commitIndex
   }
 
   /// A leader's commit that has no quorum without the copies which this step loses.
@@ -176,13 +182,17 @@ struct LogJudge {
     if last <= end { added.truncate(from: first.next) }
     let offices = step.offices(in: step.terms)
     let support = LeadersEntries.judge(addingFrom: first, to: added, leaders: leaders(of: offices))
-    guard support != .supported, judge.assumes(.writing), let entry = added.last else {
+    guard support != .supported, judge.assumes(.everyChange), let entry = added.last else {
       return .init(support)
     }
-    guard !step.mayBeInitial(LogEntry(index: entry.index, term: .known(entry.term))) else { return nil }
-
     let office = offices.last { $0 != nil } ?? nil
     let isContradicted = support == .contradicted
+    let isTooLateToFound = isContradicted && office != nil && followsFounding
+    guard isTooLateToFound || !step.mayBeInitial(LogEntry(index: entry.index, term: .known(entry.term)))
+    else {
+      return nil
+    }
+
     if let conflict = keptConflict(before: first, in: added, of: isContradicted ? office : nil) {
       return conflict
     }
@@ -191,6 +201,12 @@ struct LogJudge {
       added.firstEntry(from: first) { leader(of: office).holds($0) == false }
     }
     return foreignEntry(firstForeign ?? entry, first...last, of: office)
+  }
+
+  /// Whether the server was in the first leader's term already, so that a leader has each entry that has founded the cluster.
+  private var followsFounding: Bool {
+    guard let first = judge.record.offices.first else { return false }
+    return step.before.isTermExact && step.before.term >= first.term
   }
 
   /// A line of an append may be written when the entry reaches the disk, and so after the term has changed.
@@ -294,8 +310,8 @@ struct LogJudge {
   /// Only an ordered trace of every append shows that a leader has created no further entry.
   private var showsEachCreation: Bool {
     let kinds = judge.record.kinds
-    guard kinds.isOrdered, step.trustsAbsence else { return false }
-    if kinds.hasOnlyStates { return true }
+    guard kinds.isOrdered, step.trustsAbsence, !step.mayFollowUnreadLog else { return false }
+    if kinds.statesShow(.log) { return true }
     return kinds.hasAppendLines && !kinds.omitsEntries && !kinds.hasReplies
   }
 

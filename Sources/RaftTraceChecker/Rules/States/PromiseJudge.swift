@@ -65,7 +65,7 @@ struct PromiseJudge {
 
   /// Whether the state is neither the first after a restart that has no line, nor an earlier one that was printed late.
   private var followsInOneProcess: Bool {
-    if judge.record.kinds.marksRestarts { return true }
+    if judge.record.kinds.needs.grants([.everyRestart, .ownOrder]) { return true }
     guard !judge.record.mayHideRestarts else { return false }
     return judge.relies(onAbsenceOf: .restartsWithoutMark) && step.isInTime
   }
@@ -88,7 +88,9 @@ struct PromiseJudge {
   private var isRunning: Bool {
     guard let earlier = step.beforeAssumedRestart, step.after.isState else { return false }
     if followsInOneProcess { return true }
-    guard judge.assumes(.answers), !judge.record.kinds.isGuess, step.isInTime else { return false }
+    guard judge.assumes(.answers), judge.record.kinds.needs.grants(.wording), step.isInTime else {
+      return false
+    }
     // No server stores its commit index and not its term.
     return earlier.commitIndex > .zero && step.after.commitIndex >= earlier.commitIndex
   }

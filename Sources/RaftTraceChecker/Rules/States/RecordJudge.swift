@@ -38,23 +38,23 @@ struct RecordJudge: Sendable {
 
   @Indirect private(set) var record: TermRecord
   @Indirect private(set) var electorate: Electorate
-  private(set) var assumptions: Assumptions
+  private(set) var assumptions: Needs
   private var habits: Habits
 
-  init(_ record: TermRecord, _ electorate: Electorate, assuming assumptions: Assumptions) {
+  init(_ record: TermRecord, _ electorate: Electorate, assuming assumptions: Needs) {
     self.record = record
     self.electorate = electorate
     self.assumptions = assumptions
     habits = record.habits
   }
 
-  func assuming(_ others: Assumptions) -> RecordJudge {
+  func assuming(_ others: Needs) -> RecordJudge {
     var judge = self
     judge.assumptions = others
     return judge
   }
 
-  func assumes(_ some: Assumptions) -> Bool { assumptions.contains(some) }
+  func assumes(_ some: Needs) -> Bool { assumptions.contains(some) }
 
   /// Whether a rule may disregard a habit.
   func excludes(_ habit: Habit) -> Bool { assumes(.noHabits) || relies(onAbsenceOf: habit) }
@@ -102,7 +102,7 @@ struct RecordJudge: Sendable {
   /// The step as the fewest assumptions show it to be wrong.
   ///
   /// - Parameter candidates: the assumptions to do without, the least wanted first.
-  func narrowing(_ found: FaultyStep, _ aspect: Aspect, dropping candidates: [Assumptions]) -> FaultyStep {
+  func narrowing(_ found: FaultyStep, _ aspect: Aspect, dropping candidates: [Needs]) -> FaultyStep {
     let declared = record.declaredAssumptions
     var needed = assumptions
     var step = found
@@ -145,7 +145,7 @@ struct RecordJudge: Sendable {
     let isInferred = assumes(.inference)
     let isOutdated = record.kinds.mayOmitEntries(of: record.server(at: place), at: state.position)
     let isCarried =
-      record.kinds.hasAppendLines && (isInferred || assumes(.writing) && !isOutdated)
+      record.kinds.hasAppendLines && (isInferred || assumes(.everyChange) && !isOutdated)
     switch state.logBasis {
     case .stated: return state.log
     case .statedEnd where isCarried, .statedIndex where isCarried, .carried where isCarried: return state.log
@@ -239,7 +239,7 @@ struct RecordJudge: Sendable {
 
   /// A candidate without a line of its own probably had the log of its last state before that term.
   private func logBeforeCampaign(of server: ServerID, in term: Term) -> (last: LogPosition, place: Place)? {
-    guard assumes(.inference), record.kinds.hasOnlyStates,
+    guard assumes(.inference), record.kinds.statesShow([.role, .log]),
       let first = record.places(of: server, in: term).first,
       record[first].leads, let place = first.previous, let last = log(at: place).last,
       last.index.next == record[first].log.reach, record[first].log.lastKnown.term == term
@@ -249,9 +249,10 @@ struct RecordJudge: Sendable {
 }
 
 extension TermRecord {
-  var declaredAssumptions: Assumptions {
+  var declaredAssumptions: Needs {
     [
-      kinds.isComplete ? [.writing, .absence, .answers, .promptness] : [], kinds.hasLastLines ? .ending : [],
+      kinds.isComplete ? [.everyChange, .everyStep, .answers, .promptness] : [],
+      kinds.hasLastLines ? .lastLines : [],
       kinds.isOrdered ? .order : [],
     ]
   }

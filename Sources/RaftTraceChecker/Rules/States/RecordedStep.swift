@@ -3,7 +3,7 @@ import SafetyRules
 /// Two successive states of a server, and what the assumptions let a rule know about the time of that step.
 ///
 /// `RecordJudge` makes one for each state of a `TermRecord`, and hands it to the judge of each rule. An answer that can make a step wrong,
-/// such as `trustsAbsence` or `comesTooEarly`, is true only under the `Assumptions` that it needs (law 1). `WrongStepTests` tests it.
+/// such as `trustsAbsence` or `comesTooEarly`, is true only under the `Needs` that it needs (law 1). `WrongStepTests` tests it.
 struct RecordedStep {
   typealias Place = TermRecord.Place
 
@@ -52,9 +52,9 @@ struct RecordedStep {
 
   /// Whether the logs before and after the step can be compared, because no restart between them lacks its line.
   var showsChangeOfLog: Bool {
-    if judge.assumes(.writing) { return true }
+    if judge.assumes(.everyChange) { return true }
     let kinds = judge.record.kinds
-    guard kinds.declaresEveryLine, kinds.isDeliberate else { return false }
+    guard kinds.declaresEveryLine, kinds.needs.suggests(.regularLines) else { return false }
     return before.isStateWithLog && after.isStateWithLog
   }
 
@@ -86,7 +86,10 @@ struct RecordedStep {
 
   /// Whether what has no line did not happen before this step.
   var trustsAbsence: Bool {
-    guard judge.assumes([.writing, .absence]) else { return false }
+    guard judge.assumes([.everyChange, .everyStep]) else { return false }
+    if let end = judge.record.kinds.endOfStates, end.file != after.position.file || end.rank <= after.rank {
+      return false
+    }
     guard let firstGap = judge.record.kinds.firstGap else { return true }
     // Only an order tells whether a gap lies where the support would be.
     guard judge.record.kinds.isOrdered else { return false }
@@ -97,11 +100,20 @@ struct RecordedStep {
     return !since.contains { $0.deed == .skips }
   }
 
+  /// Whether a log may have changed before this step, at a line whose log was not read.
+  var mayFollowUnreadLog: Bool {
+    guard judge.record.recording.denies(.everyLog), let first = judge.record.kinds.firstStateWithoutLog else {
+      return false
+    }
+    let isLater = judge.assumes(.order) && first.file == after.position.file && first.rank > after.rank
+    return !isLater
+  }
+
   /// Whether another server's history has all that it did before it left a term.
   func trustsAbsence(inHistory history: Int, through term: Term) -> Bool {
     guard trustsAbsence else { return false }
     let leavesTerm = (judge.record.histories[history].states.last?.term).isKnownAbove(term)
-    return leavesTerm || judge.assumes(.ending)
+    return leavesTerm || judge.assumes(.lastLines)
   }
 
   // MARK: - The term of the step
@@ -124,7 +136,7 @@ struct RecordedStep {
   private var isTermKnown: Bool {
     if after.isTermExact { return true }
     let coverage = judge.record.coverage
-    if after.leads, judge.assumes(.writing), coverage.recordsStepDowns { return true }
+    if after.leads, judge.assumes(.everyChange), coverage.recordsStepDowns { return true }
     return judge.excludes(.joinsSteps) && coverage.recordsTerms
   }
 
@@ -148,13 +160,13 @@ struct RecordedStep {
     guard !support.isShownByMessage(from: judge.record.server(at: other), to: server, in: judge.record) else {
       return false
     }
-    let kinds = judge.record.kinds
-    let showsLack = kinds.hasOnlyStates || support.isDenied(at: earlier, by: judge)
+    let isInStates = judge.record.kinds.statesShow(support.variable)
+    let showsLack = isInStates || support.isDenied(at: earlier, by: judge)
     if showsLack, after.rank < judge.record[earlier].lastRank { return true }
     // A restart only loads what the server had stored at some earlier time.
     guard !judge.record[other].isRestart else { return false }
     let showsItsTime =
-      kinds.hasOnlyStates ? judge.assumes(.promptness) : support.isTaken(at: other, by: judge)
+      isInStates ? judge.assumes(.promptness) : support.isTaken(at: other, by: judge)
     return showsItsTime && !judge.record[other].followsDropped
   }
 
@@ -191,9 +203,9 @@ struct RecordedStep {
   private func showsEachLeader(since term: Term) -> Bool {
     let kinds = judge.record.kinds
     let hasElectionLines = kinds.hasRoleLines && !judge.record.coverage.hidesTermOfElection
-    let recordsElections = kinds.hasOnlyStates || hasElectionLines
+    let recordsElections = kinds.statesShow(.standing) || hasElectionLines
     guard recordsElections || judge.assumes(.inference) else { return false }
-    guard trustsAbsence, judge.assumes(.ending), term >= judge.record.coverage.firstWholeTerm else {
+    guard trustsAbsence, judge.assumes(.lastLines), term >= judge.record.coverage.firstWholeTerm else {
       return false
     }
     return judge.electorate.areAllShown(in: judge.record, judge.assumptions)

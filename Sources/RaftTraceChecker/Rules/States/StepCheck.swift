@@ -2,15 +2,6 @@ import SafetyRules
 
 /// Replays each group's record of terms against the six rules, and joins what they find to the replay's findings.
 struct StepCheck {
-  /// The most that a record shows.
-  enum Gravity: Comparable {
-    case nothing
-    case remark
-    case unjudgedStep
-    case contradiction
-    case proof
-  }
-
   /// The properties that a wrong step can violate without any damage.
   static let properties: [PropertyKind] = [
     .oneVotePerTerm, .voteDurable, .termMonotonic, .voteUpToDate, .leaderHasQuorum, .commitMonotonic,
@@ -21,11 +12,13 @@ struct StepCheck {
 
   /// The steps that were added to the replay's findings.
   private(set) var proven: [FaultyStep] = []
-  private(set) var suspected: [SuspectedStep] = []
+  private(set) var suspected: [Finding] = []
   private(set) var excused = ExcusedStates()
   private(set) var unusedEvidence: [UnusedEvidence] = []
   /// Whether a commit was compared with the lines of another server.
   private(set) var comparesCommits = false
+  /// How many steps of all groups each part of the six rules has supported, found wrong or left undecided.
+  private(set) var counts: [RecordJudge.Aspect: StepFindings.Count] = [:]
   /// The first step that was dropped, although it could have decided the verdict.
   private(set) var unjudged: UnjudgedLine?
 
@@ -38,37 +31,24 @@ struct StepCheck {
     for (rule, count) in testCounts { replayed.credit(rule, count) }
   }
 
-  private init(_ symbols: TraceSymbols) { self.symbols = symbols }
-
   /// The properties that a state would violate but for a habit, each with what would decide it.
   var doubtedProperties: [PropertyKind: String] {
     var needs: [PropertyKind: String] = [:]
     for kind in [PropertyKind.termMonotonic, .commitMonotonic] where !excused.losses.isEmpty {
       needs[kind] = "whether a reset term or commit index means a restart"
     }
-    for kind in [PropertyKind.commitMonotonic, .applyInOrder] where excused.commitFall != nil {
+    if !excused.lateLines.isEmpty { needs[.termMonotonic] = "whether a lower term was printed late" }
+    for kind in [PropertyKind.commitMonotonic, .applyInOrder] where excused.firstFall != nil {
       needs[kind] = "whether a lower term or index was printed late"
     }
-    for kind in suspected.compactMap(\.faulty.clashOfStates?.repeatedProperty) {
+    for kind in suspected.compactMap(\.recorded?.doubtedProperty) {
       needs[kind] = "the action behind a value that a state shows"
     }
     return needs
   }
 
-  /// What a check of a record would find.
-  static func gravity(of record: TermRecord, _ symbols: TraceSymbols) -> Gravity {
-    let check = StepCheck(symbols)
-    let judge = RecordJudge(record, Electorate(record, symbols), assuming: check.assumptions(for: record))
-    let findings = StepFindings(judge)
-    if !findings.proven.isEmpty { return .proof }
-    let suspected = check.raisesSuspicions(record) ? findings.suspected : []
-    if suspected.contains(where: \.isContradicted) { return .contradiction }
-    if record.histories.contains(where: { $0.firstUnjudged != nil }) { return .unjudgedStep }
-    return suspected.isEmpty ? .nothing : .remark
-  }
-
   private mutating func noteUnjudged(in record: TermRecord) {
-    let mayDecide = record.kinds.isDeliberate || record.kinds.isComplete
+    let mayDecide = record.kinds.needs.suggests(.regularLines) || record.kinds.isComplete
     guard unjudged == nil, mayDecide, !record.kinds.declaresMessages else { return }
     let first = record.histories.compactMap(\.firstUnjudged).min()
     unjudged = first.map { UnjudgedLine(subject: .step, position: $0) }
@@ -79,28 +59,29 @@ struct StepCheck {
     let findings = StepFindings(judge)
     add(findings.proven, of: record, to: &replayed)
     credit(findings, judge)
+    counts.merge(findings.counts) { $0.adding($1) }
     noteUnjudged(in: record)
     excused.consider(record)
     if raisesSuspicions(record) { suspected += findings.suspected }
     if raisesSuspicions(record) { suspected += repeatedApply(in: replayed, record).asList }
-    if record.kinds.hasPrintedSteps { suspected += contradictedAsWritten(record) }
+    if record.kinds.needs[.regularLines] == .open { suspected += contradictedAsWritten(record) }
     let hasPeers = record.histories.count > 1
     let countsCopies = findings.counts[.commitQuorum].map { $0.supported + $0.wrong > 0 } ?? false
     if record.coverage.committers.count > 1 || hasPeers && countsCopies { comparesCommits = true }
   }
 
   /// The steps that a native trace with the same lines would prove wrong; a guess may have missed a line, so they are suspected.
-  private func contradictedAsWritten(_ record: TermRecord) -> [SuspectedStep] {
-    let assumptions = assumptions(for: record).union(.writing)
+  private func contradictedAsWritten(_ record: TermRecord) -> [Finding] {
+    let assumptions = assumptions(for: record).union(.everyChange)
     let judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions)
     return StepFindings(judge).suspected.filter {
-      $0.isContradicted && $0.faulty.needs == .writing && $0.faulty.fault.rule == .commitNeedsCurrentTerm
+      $0.withholdsVerdict && $0.recorded?.needs == .everyChange && $0.rule == .commitNeedsCurrentTerm
     }
   }
 
   /// The first entry that a server applies again without a start between; the trace must show that starts have lines.
-  private func repeatedApply(in replayed: ReplayResult, _ record: TermRecord) -> SuspectedStep? {
-    let own = replayed.repeatedApplies.filter { $0.group == record.group }
+  private func repeatedApply(in replayed: ReplayResult, _ record: TermRecord) -> Finding? {
+    let own = replayed.doubts.filter { $0.group == record.group && $0.needs == .everyRestart }
     let steps = own.compactMap { FaultyStep(applyingAgain: $0, in: record) }
     // A service may ignore an entry that it is given twice in a row.
     let goingBack = steps.first {
@@ -110,24 +91,25 @@ struct StepCheck {
     if case .ruledOut(let line, let occasions) = record.habits[.restartsWithoutMark] {
       step.answers = [FaultyStep.Answer(habit: .restartsWithoutMark, line: line, occasions: occasions)]
     }
-    return SuspectedStep(
-      faulty: step, deciding: .completeness, voters: record.servers, otherCount: 0,
-      isContradicted: goingBack != nil && !step.answers.isEmpty)
+    let isContradicted = goingBack != nil && !step.answers.isEmpty
+    return step.refutation.doubted(needing: .completeness, withholdsVerdict: isContradicted)
   }
 
   /// A model's states are judged with its failure, and a server's log shows too few steps for one to be missed.
   private func raisesSuspicions(_ record: TermRecord) -> Bool {
-    record.kinds.isDeliberate && symbols.run.kind != .model && !record.kinds.declaresMessages
+    record.kinds.needs.suggests(.regularLines) && !record.kinds.needs.denies(.harm)
+      && !record.kinds.declaresMessages
   }
 
-  private func assumptions(for record: TermRecord) -> Assumptions {
+  private func assumptions(for record: TermRecord) -> Needs {
     var assumptions = record.declaredAssumptions
-    if record.kinds.isReadAsWritten { assumptions.insert(.writing) }
+    if record.kinds.needs.suggests(.everyChange) { assumptions.insert(.everyChange) }
     if raisesSuspicions(record) { assumptions.formUnion([.declarable, .noHabits, .durability]) }
-    let mayLackLastLines = symbols.run.isGrowing && !record.kinds.isOrdered
-    if mayLackLastLines { assumptions.remove(.ending) }
-    let isSampled = record.kinds.hasOnlyStates && record.coverage.skipsCampaigns && !record.kinds.isComplete
-    if isSampled || record.kinds.deniesCompleteness { assumptions.remove(.absence) }
+    let mayLackLastLines = record.recording.denies(.lastLines) && !record.kinds.isOrdered
+    if mayLackLastLines { assumptions.remove(.lastLines) }
+    let isSampled =
+      record.kinds.statesShow(.standing) && record.coverage.skipsCampaigns && !record.kinds.isComplete
+    if isSampled || record.kinds.needs.denies(.everyStep) { assumptions.remove(.everyStep) }
     return assumptions
   }
 
@@ -135,36 +117,38 @@ struct StepCheck {
   private mutating func add(_ steps: [FaultyStep], of record: TermRecord, to replayed: inout ReplayResult) {
     guard !steps.isEmpty else { return }
     let refuted = replayed.conformance.departures.filter { $0.group == record.group }
-    let refutedLines = Set(refuted.map(\.position))
+
     let refining = replayed.conformance.refutations.filter {
       record.kinds.hasReplies && $0.group == record.group
     }
     let order = LineOrder(symbols)
-    let known = replayed.contradictions.filter { $0.group == record.group && !$0.restsOnWriting }
-    let blamedLines = Set(known.map { Blame(line: $0.blamed, property: $0.clash.repeatedProperty) })
+    let known = replayed.contradictions.filter {
+      $0.group == record.group && !$0.premises.contains(.everyChange)
+    }
+
     var refutations: [Finding] = []
     for step in steps {
       let isRefined = refining.contains { !order.isLater($0.position, than: step.step.position) }
-      let isNew = !refutedLines.contains(step.step.position) && !isRefined
-      let isBlamed = blamedLines.contains(
-        Blame(line: step.step.position, property: step.clash?.repeatedProperty))
+      let isRefuted = refuted.contains { record.isLine($0.step, of: step) }
+      let isNew = !isRefuted && !isRefined
+      let isBlamed = known.contains { found in
+        let blamed = found.witnesses.filter { $0.position == found.firstUnexplained }
+        return found.property == step.clash?.repeatedProperty
+          && blamed.contains { record.isLine($0, of: step) }
+      }
       if isNew, record.kinds.isComplete || step.clash == nil { refutations.append(step.refutation) }
       if isNew, !isBlamed { proven.append(step) }
-      guard let clash = step.clash, !isBlamed, !isRefined || refutedLines.contains(step.step.position) else {
+      guard let clash = step.clash, !isBlamed, !isRefined || isRefuted else {
         continue
       }
-      var found = PropertyFinding(clash, in: step.group, step.evidence, blaming: step.step)
-      found.restsOnWriting = !step.needs.isEmpty
-      found.assumesOffice = found.restsOnWriting && !record[step.place].isTermExact
+      var found = Finding(clash, in: step.group, step.evidence + [step.step], blaming: step.step.position)
+      found.premises = step.needs
+      let assumesOffice = !step.needs.isEmpty && !record[step.place].isTermExact
+      if assumesOffice { found.premises.insert(.everyStepDown) }
       replayed.contradictions.append(found)
       replayed.contradictions += record.voteLost(in: step).asList
     }
     replayed.add(refutations)
-  }
-
-  private struct Blame: Hashable {
-    let line: SourcePosition?
-    let property: PropertyKind?
   }
 
   /// A quorum has held only if each decision was counted, among declared voters, in a trace in which it could have failed.
@@ -190,6 +174,16 @@ struct StepCheck {
       else { continue }
       unusedEvidence.note(reason, server: first.server, at: first.position)
     }
+  }
+}
+
+extension TermRecord {
+  /// Whether a line is that of a step, or that of an action which the step's state stands for.
+  fileprivate func isLine(_ line: Witness, of step: FaultyStep) -> Bool {
+    if line.position == step.step.position { return true }
+    let state = self[step.place]
+    let isOwn = line.server == step.step.server && line.position.file == state.position.file
+    return isOwn && (state.firstRank..<state.rank).contains(line.position.rank)
   }
 }
 

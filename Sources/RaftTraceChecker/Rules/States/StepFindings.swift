@@ -1,25 +1,5 @@
 import SafetyRules
 
-/// A step that is wrong under assumptions which its trace does not declare.
-package struct SuspectedStep: Sendable {
-  package let faulty: FaultyStep
-  /// The declarations with which a check proves it; nil if none can.
-  package let deciding: Assumptions?
-  /// The servers that were taken for the voters.
-  package let voters: [ServerID]
-  /// How many other steps of its group are suspected.
-  package let otherCount: Int
-
-  /// Whether lines contradict the step, so that the check is inconclusive; otherwise it lacks support, or may be a habit.
-  package let isContradicted: Bool
-
-  /// Whether it departs from Figure 2 even if a habit makes it harmless, so that only its harm is in doubt.
-  package var isDeviation: Bool {
-    guard case .forgetsVote(_, inRestart: false) = faulty.fault else { return false }
-    return !faulty.seemsRestarted
-  }
-}
-
 /// What the six rules add to the verdict on one group.
 struct StepFindings {
   /// How often a rule was asked, and what it could not decide.
@@ -28,17 +8,23 @@ struct StepFindings {
     var wrong = 0
     var unknown = 0
     var firstUnknown: Witness?
+
+    func adding(_ other: Count) -> Count {
+      Count(
+        supported: supported + other.supported, wrong: wrong + other.wrong, unknown: unknown + other.unknown,
+        firstUnknown: firstUnknown ?? other.firstUnknown)
+    }
   }
 
   /// The assumptions in the order in which a suspicion does without them.
-  private static let leastWanted: [Assumptions] = [
-    .noHabits, .promptness, .ending, .absence, .durability, .answers, .order, .voters, .writing,
+  private static let leastWanted: [Needs] = [
+    .noHabits, .promptness, .lastLines, .everyStep, .durability, .answers, .order, .voters, .everyChange,
   ]
 
   /// The steps that are wrong under the declared assumptions, or by one server's lines as they are written.
   private(set) var proven: [FaultyStep] = []
-  /// The first of each rule, those that lines contradict first.
-  private(set) var suspected: [SuspectedStep] = []
+  /// The doubts: the first of each rule, and first those that lines contradict.
+  private(set) var suspected: [Finding] = []
   private(set) var counts: [RecordJudge.Aspect: Count] = [:]
 
   /// - Parameter judge: has the assumptions under which a step is worth mentioning.
@@ -52,18 +38,24 @@ struct StepFindings {
         if counts[aspect]?.firstUnknown == nil {
           counts[aspect]?.firstUnknown = judge.record.roleWitness(at: place)
         }
-      case .wrong(let found) where found.bearsOnVerdict:
+      case .wrong(let found):
         counts[aspect, default: Count()].wrong += 1
+        guard found.bearsOnVerdict else { return }
         let step = judge.narrowing(found, aspect, dropping: Self.leastWanted)
-        let isWritten = aspect == .commitTerm && step.needs == .writing && judge.record.kinds.isReadAsWritten
+        let isWritten =
+          aspect == .commitTerm && step.needs == .everyChange
+          && judge.record.kinds.needs.suggests(.everyChange)
         if step.needs.isEmpty || isWritten { proven.append(step) } else { open.append((step, aspect)) }
-      case .wrong: break
       }
     }
     proven.sort { $0.precedes($1) }
-    open.removeAll { !Self.isWorthCiting($0.step, judge.record.kinds) }
+    let kinds = judge.record.kinds
+    // A step whose support a reply shows is not early, so the other replies say nothing against the states.
+    let candidates = open.map(\.step).filter { kinds.statesShow(.standing) || Self.isWorthCiting($0, kinds) }
+    let exception = kinds.declaresMessages ? nil : EarlySteps(among: candidates, in: judge.record).exception
+    open.removeAll { $0.step != exception && !Self.isWorthCiting($0.step, kinds) }
     let mayHaveFewerVoters = judge.record.habits.isShown(.changesMembersSilently)
-    let exception = EarlySteps(among: open.map(\.step), in: judge.record).exception
+
     func isContradicted(_ step: FaultyStep) -> Bool {
       (step.isContradicted || step == exception) && !(mayHaveFewerVoters && step.fitsFewerVoters)
     }
@@ -79,10 +71,12 @@ struct StepFindings {
       let deciding = decided.map {
         declaring.narrowing($0, aspect, dropping: [.order, .completeness, .voters]).needs
       }
-      suspected.append(
-        SuspectedStep(
-          faulty: step, deciding: deciding, voters: judge.electorate.shown, otherCount: open.count - 1,
-          isContradicted: isContradicted(step)))
+      var faulty = step
+      faulty.assumedVoterCount = judge.electorate.shown.count
+      var doubt = faulty.refutation.doubted(
+        needing: deciding ?? .everyMessage, withholdsVerdict: isContradicted(step))
+      doubt.unlistedCount = open.count - 1
+      suspected.append(doubt)
     }
   }
 

@@ -9,6 +9,16 @@ enum SupportingStep {
   case copy(LogPosition)
   case commit(LogIndex)
 
+  /// The variable that it changes.
+  var variable: StateVariables {
+    switch self {
+    case .vote: .vote
+    case .election: .role
+    case .copy: .log
+    case .commit: .commit
+    }
+  }
+
   /// Whether the lines of a state say that the step is still to come.
   func isDenied(at place: TermRecord.Place, by judge: RecordJudge) -> Bool {
     let state = judge.record[place]
@@ -25,7 +35,7 @@ enum SupportingStep {
     case .vote(let term): return record.hasReply(of: supporter, to: receiver, in: term)
     case .copy(let entry):
       return record.hasReply(of: supporter, to: receiver, in: entry.term, reaching: entry.index)
-    case .election, .commit: return record.kinds.hasReplies
+    case .election, .commit: return record.kinds.hasReplies && !record.kinds.statesShow(variable)
     }
   }
 

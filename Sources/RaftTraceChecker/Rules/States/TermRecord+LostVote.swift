@@ -1,6 +1,6 @@
 extension TermRecord {
   /// The vote that a running server no longer has when it goes back to the term of that vote; nil for any other step.
-  func voteLost(in step: FaultyStep) -> PropertyFinding? {
+  func voteLost(in step: FaultyStep) -> Finding? {
     guard case .lowersTerm(_, let term, inRestart: false) = step.fault,
       case .known(let now) = self[step.place].vote
     else { return nil }
@@ -9,8 +9,8 @@ extension TermRecord {
       given != now
     else { return nil }
     let origin = Place(history: step.place.history, index: index)
-    return PropertyFinding(
-      .voteForgotten(voter: step.step.server, given: given, now: now, term), in: group,
-      [voteWitness(at: origin)], blaming: voteWitness(at: step.place))
+    return Finding(
+      .lostVote(of: step.step.server, for: given, now: now, in: term, inRestart: false), in: group,
+      [origin, step.place].map(voteWitness), blaming: self[step.place].position)
   }
 }

@@ -29,7 +29,7 @@ struct VoteJudge {
         indices: LogIndex(1)...own.index)
     }
     return step.wrong(
-      .votesForStaleLog(candidate: candidate, offered, own: own), vote,
+      .votesForStaleLog(candidate: candidate, LogEnd(offered), own: LogEnd(own)), vote,
       because: [origin] + (candidacy.map { campaignLines(at: $0.place, $0.last) } ?? []))
   }
 
@@ -51,11 +51,30 @@ struct VoteJudge {
       return log.last ?? (judge.assumes(.inference) ? log.lastKnown : nil)
     }
     let later = last(at: step.place)
-    if step.after.deed == .votes { return later }
+    // A state shows the log after its whole step, and the line of a vote shows it at the decision.
+    if step.after.deed == .votes, !step.after.isState { return later ?? lastEntryAroundVote }
     let shown = step.withoutMessages
     guard let earlier = last(at: shown.previous) else { return nil }
     if earlier == later { return shown.showsChangeOfLog ? earlier : nil }
     return step.trustsAbsence && judge.excludes(.joinsSteps) ? later.map { min($0, earlier) } : nil
+  }
+
+  /// The last entry that the voter's states have both before the line of its vote and, in that term, after it.
+  private var lastEntryAroundVote: LogPosition? {
+    guard judge.assumes(.everyChange), !judge.record.kinds.declaresMessages else { return nil }
+    func concernsLog(_ place: Place) -> Bool {
+      let state = judge.record[place]
+      return state.statesLog || state.isRestart || state.followsDropped || state.log != step.after.log
+    }
+    let future = sequence(first: step.place, next: judge.record.place(after:)).prefix(RecordJudge.lookaround)
+    guard let before = step.past.first(where: concernsLog), let after = future.first(where: concernsLog)
+    else {
+      return nil
+    }
+    guard judge.record[before].statesLog, judge.record[after].isStateWithLog else { return nil }
+    guard judge.record[after].term == step.after.term else { return nil }
+    let last = judge.log(at: before).last
+    return last == judge.log(at: after).last ? last : nil
   }
 
   /// Whether the line shows a vote at the time of its decision, and not the server's leader or a late reply.
@@ -82,7 +101,9 @@ struct VoteJudge {
 
   /// The restart since which the log is only inferred, if the trace may omit what a restart lost.
   private var restartThatHidesLog: Place? {
-    guard !judge.record.kinds.isComplete, !judge.record.kinds.isReadAsWritten, !step.after.statesLog else {
+    guard !judge.record.kinds.isComplete, !judge.record.kinds.needs.suggests(.everyChange),
+      !step.after.statesLog
+    else {
       return nil
     }
     return step.past.prefix { judge.record.logWitness(at: $0) == nil }.first {

@@ -28,7 +28,7 @@ extension CheckReport {
   /// The lines of the steps that are proven wrong, or that the report suspects.
   package var accusedLines: Set<SourcePosition> {
     let violating = violations.filter { !$0.isSymptom }.compactMap(\.firstUnexplained)
-    let suspected = doubts.compactMap(\.suspicion?.faulty)
+    let suspected = doubts.compactMap(\.recorded)
     return Set(violating + (conformance?.refutations ?? []).map(\.position))
       .union((faultySteps + suspected).map(\.step.position))
   }
@@ -39,15 +39,16 @@ extension CheckReport {
   }
 
   /// Whether a group's lines were not chosen to record its steps, as those of a server's log.
-  package func isFromIncidentalLines(_ group: GroupID) -> Bool { records[group]?.kinds.isDeliberate != true }
+  package func isFromIncidentalLines(_ group: GroupID) -> Bool {
+    records[group]?.kinds.needs.suggests(.regularLines) != true
+  }
 
   /// Whether the report has no damage, and leads with a step for which the lines of other servers show no support.
   package var restsOnCount: Bool {
     guard damage.isEmpty, !isAboutStates, let first = leadingRefutation,
       records[first.group]?.kinds.isOrdered == false
     else { return false }
-    let rule = faultyStep(at: first.position, in: first.group)?.fault.rule
-    return [.leaderHasVotes, .commitNeedsQuorum, .commitNeedsCause, .onlyLeaderAppends].contains(rule)
+    return faultyStep(at: first.position, in: first.group)?.fault.rule.needsSupport == true
   }
 
   package func needs(ofCauseIn group: GroupID) -> [Need] {
@@ -63,6 +64,13 @@ extension CheckReport {
       record.coverage.committers.isEmpty && isAboutLogs ? .commits : nil,
     ]
     return needs.allSatisfy { $0 == nil } ? [.everyStep] : needs.compactMap(\.self)
+  }
+}
+
+extension Rule {
+  /// Whether a step breaks it because no other server has voted, stored, committed or led before.
+  var needsSupport: Bool {
+    [.leaderHasVotes, .commitNeedsQuorum, .commitNeedsCause, .onlyLeaderAppends].contains(self)
   }
 }
 

@@ -9,8 +9,8 @@ struct DamageTracer: Sendable {
 
   init(_ record: TermRecord, _ symbols: TraceSymbols) {
     // Support that only comes too late is still support for the proof, so damage does not depend on the order.
-    var assumptions = Assumptions.all.subtracting(.order)
-    if !record.kinds.isDeliberate { assumptions.remove(.absence) }
+    var assumptions = Needs.ofCause.subtracting(.order)
+    if !record.kinds.needs.suggests(.regularLines) { assumptions.remove(.everyStep) }
     judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions)
     var steps = steps
     judge.forEachOutcome { aspect, outcome, _ in
@@ -26,9 +26,10 @@ struct DamageTracer: Sendable {
     steps = suspects.sorted { $0.precedes($1) }.map { ($0, nil) }
   }
 
-  /// The choice among steps on all of which a failure is known to depend.
-  static func firstWrongStep(among suspects: [FaultyStep]) -> FaultyStep? {
-    roots(among: suspects.sorted { $0.precedes($1) }).first
+  /// The choice among findings on all of which a failure is known to depend; the six rules' come first.
+  static func firstWrongStep(among suspects: [Finding]) -> Finding? {
+    let chosen = roots(among: suspects.compactMap(\.recorded).sorted { $0.precedes($1) }).first
+    return suspects.first { $0.recorded == chosen }
   }
 
   private static func roots(among steps: [FaultyStep]) -> [FaultyStep] {
@@ -56,7 +57,8 @@ struct DamageTracer: Sendable {
     }
     let suspects = steps.lazy.filter { damage.includes($0.step) }.prefix(RecordJudge.lookaround).map {
       step, aspect in
-      aspect.map { judge.narrowing(step, $0, dropping: [.inference, .ending, .absence, .voters]) } ?? step
+      aspect.map { judge.narrowing(step, $0, dropping: [.inference, .lastLines, .everyStep, .voters]) }
+        ?? step
     }
     let roots = Self.roots(among: Array(suspects))
     guard

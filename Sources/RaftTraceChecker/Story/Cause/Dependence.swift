@@ -31,7 +31,7 @@ struct Dependence {
     var terms: [Term?] = []
     switch violation.clash {
     case .twoLeaders(_, _, let term): terms = [term]
-    case .twoVotes: return
+    case .step(.votesTwice, _, _): return
     case .leaderLacksCommitted(_, let term, _, let index, let entryTerm, _):
       self.index = index
       horizon = term
@@ -70,7 +70,7 @@ struct Dependence {
 
   func includes(_ step: FaultyStep) -> Bool {
     let server = step.step.server
-    if case .twoVotes(let voter, _, _, let term) = violation.clash {
+    if case .step(.votesTwice, let voter, let term) = violation.clash {
       return server == voter && losesVote(step, of: term)
     }
     let contenders = rivals.filter { $0.term == step.term }.map(\.server)
@@ -147,6 +147,11 @@ struct Dependence {
       }
     }
     guard ids.count == 2, Set(sides[0].supporters).isDisjoint(with: sides[1].supporters) else { return nil }
+    for (own, other) in [(0, 1), (1, 0)] {
+      if let election = outdatedElection(at: sides[own].place, under: ids[own], rival: ids[other]) {
+        return election
+      }
+    }
     let adoptions = ids.compactMap(firstAdoption).sorted { $0.line.position < $1.line.position }
     guard let last = adoptions.last else { return nil }
     return FaultyStep(
@@ -157,6 +162,34 @@ struct Dependence {
       place: last.place)
   }
 
+  /// An election under a configuration that another server has left by legal changes, of which the winner's log has two.
+  private func outdatedElection(at place: Place, under own: ConfigurationID, rival: ConfigurationID)
+    -> FaultyStep?
+  {
+    let winner = judge.record.server(at: place)
+    let term = judge.record[place].term
+    guard judge.record.office(of: winner, in: term)?.election == place,
+      let elected = judge.candidacy(of: winner, in: term)?.last,
+      let end = firstAdoption(of: rival)?.place
+    else { return nil }
+
+    let past = judge.record.histories[end.history].states[...end.index]
+    let changes = past.compactMap(\.configuration).uniqued.drop { $0 != own }
+    let lists = changes.compactMap { judge.record.configurations[$0] }
+    let areLegal = lists.count > 2 && zip(lists, lists.dropFirst()).allSatisfy { $0.isOneStep(to: $1) }
+    let later = Array(changes.dropFirst().prefix(2))
+    let adoptions = later.compactMap(firstAdoption)
+    guard areLegal, adoptions.count == 2 else { return nil }
+    // The entry of the second change is of the term in which it was made, and at or before the end of that log.
+    let made = judge.record[adoptions[1].place]
+    guard elected.term == made.term, elected.index >= made.log.reach else { return nil }
+    return FaultyStep(
+      fault: .leadsWithOutdatedVoters(own, later: later[0]), group: judge.record.group,
+      step: judge.record.roleWitness(at: place), term: term, evidence: adoptions.map(\.line),
+      needs: .inference,
+      place: place)
+  }
+
   /// Rule 4 for commands, which the record does not keep: the violation's own lines show the leader's and another.
   var otherCommand: FaultyStep? {
     guard case .entriesDiffer(let index, let term) = violation.clash,
@@ -164,8 +197,13 @@ struct Dependence {
       let follower = violation.witnesses.filter({ $0.server != office.server }).sole,
       violation.witnesses.count > 1
     else { return nil }
+    let states = judge.record.histories(of: follower.server).flatMap { judge.record.histories[$0].states }
+    let movesSnapshot = zip(states, states.dropFirst()).contains { before, after in
+      after.position == follower.position && after.movesSnapshot && before.log.reach >= index
+    }
     return FaultyStep(
-      fault: .storesOtherCommand(LogPosition(term: term, index: index), leader: office.server),
+      fault: .storesOtherCommand(
+        LogPosition(term: term, index: index), leader: office.server, movesSnapshot: movesSnapshot),
       group: judge.record.group,
       step: follower, term: term, evidence: [], needs: .inference, place: office.election)
   }

@@ -6,7 +6,8 @@ package struct Fault: Sendable {
   package let finding: Finding
   /// The step as the six rules contradict it in the record of terms; nil if they do not.
   package let recorded: FaultyStep?
-  package let rule: Rule
+  /// Nil if the step only completes a violation of a property that no rule states.
+  package let rule: Rule?
   package let step: Witness
   /// Nil if the rule is none of the six, or if only the proof has the values.
   package let values: RuleFault?
@@ -15,6 +16,28 @@ package struct Fault: Sendable {
   package private(set) var chain: [Witness] = []
   /// Nil if no damage is known to depend on the step.
   package private(set) var damage: Finding?
+  /// Whether the model checker's own failure is known to depend on the step.
+  package private(set) var explainsFailure = false
+  /// The first wrong step of each kind in a model's behavior that does not follow from this one.
+  package internal(set) var others: [Finding] = []
+
+  /// The fault of a step in a model's behavior, or the damage that shows if no step is known to be wrong.
+  init(at cause: Finding, chain: [Witness], damage: Finding?, explainsFailure: Bool) {
+    finding = cause
+    recorded = cause.recorded
+    rule = cause.isRefutation ? cause.rule : nil
+    step = cause.lastLine
+    values = cause.fault
+    isCertain = cause.isRefutation && !cause.onlyShowsFault && !cause.isInferred
+    self.chain = chain
+    self.damage = damage
+    self.explainsFailure = explainsFailure
+  }
+
+  /// Whether the step breaks a rule and explains a model checker's failure, so that the steps need no values beside them.
+  package var namesCause: Bool {
+    explainsFailure && !finding.onlyShowsFault && !finding.isInferred && !finding.violatesGuarantee
+  }
 
   /// The fault of a line that the replay or the six rules have refuted.
   package init?(_ refutation: Finding, in report: CheckReport) {

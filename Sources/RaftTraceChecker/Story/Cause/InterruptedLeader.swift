@@ -9,7 +9,7 @@ struct InterruptedLeader {
   func explanation(of violation: Finding) -> FaultyStep? {
     guard let last = violation.witnesses.last else { return nil }
     switch violation.clash {
-    case .commitFell(_, let higher, let lower): return overlappingCommits(lower, higher, at: last)
+    case .step(.lowersCommit(let higher, let lower), _, _): return overlappingCommits(lower, higher, at: last)
     case .entryTermFalls(_, let entry, _):
       return entry.position.value.flatMap { lateAppend(of: $0, at: last) }
     default: return nil

@@ -45,7 +45,7 @@ extension ChapterWriter {
     guard var fact = openCommit.take(), case .commits(let indices, let timely) = fact.kind else { return }
     let voterCount = members.flatMap { record.configurations[$0]?.voters.count } ?? servers.count
     let isEarly = steps.recording.showsOrder && timely.count + 1 < Quorum.majority(of: voterCount)
-    let holders = isEarly && record.kinds.hasOnlyStates ? timely : holders(besides: fact.servers)
+    let holders = isEarly && record.kinds.statesShow(.log) ? timely : holders(besides: fact.servers)
     fact.kind = .commits(indices, holders: holders)
     for holder in holders {
       let request = self[holder].takeRequest(through: indices.upperBound)

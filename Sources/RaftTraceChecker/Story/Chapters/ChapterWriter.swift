@@ -41,8 +41,10 @@ struct ChapterWriter {
     servers = supports.record.servers
     numbers = Dictionary(uniqueKeysWithValues: zip(servers, 0...))
     courses = Array(repeating: ServerCourse(), count: servers.count)
+    let lateLines = supports.record.lateLines
     for (order, step) in steps.all.enumerated() {
       self.order = order
+      if let state = steps.state(of: step), lateLines.contains(state.position) { continue }
       take(step)
     }
     order = steps.all.count
@@ -72,7 +74,7 @@ struct ChapterWriter {
     switch step.kind {
     case .stop(let line, let isCrash): stop(step.server, by: isCrash ? .crash : .stop, at: line)
     case .link(let line, let changes, _):
-      symbols.run.testNotes.apply(changes: changes, to: &network.cutLinks)
+      record.recording.test.apply(changes: changes, to: &network.cutLinks)
       findPartitions(at: line)
     case .recorded, .kept:
       guard let state = steps.state(of: step), state.deed != .skips else { return }

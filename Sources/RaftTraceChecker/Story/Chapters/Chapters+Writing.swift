@@ -7,7 +7,8 @@ extension Chapters {
   init?(_ record: TermRecord, slots: [Int], _ turns: TurnRecorder, _ symbols: TraceSymbols) {
     guard !record.offices.isEmpty else { return nil }
     let supports = StepSupports(record, symbols)
-    let writer = ChapterWriter(supports, RunSteps(supports, slots: slots, turns, symbols.run), symbols)
+    let writer = ChapterWriter(
+      supports, RunSteps(supports, slots: slots, turns), symbols)
     guard !writer.ends.isEmpty else { return nil }
     var rest = writer.facts[...]
     let chapters = writer.ends.map { end in

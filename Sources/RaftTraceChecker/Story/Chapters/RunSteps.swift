@@ -36,7 +36,7 @@ struct RunSteps: Sendable {
   private(set) var recording: Chapters.Recording
 
   /// - Parameter slots: that of each history of the record.
-  init(_ supports: StepSupports, slots: [Int], _ turns: TurnRecorder, _ run: RunDescription) {
+  init(_ supports: StepSupports, slots: [Int], _ turns: TurnRecorder) {
     record = supports.record
     kept = turns.states
     recording = turns.recording
@@ -57,13 +57,15 @@ struct RunSteps: Sendable {
       place(&lane, stopsWithAll: allStop)
       all += lane
     }
-    if recording.showsOrder, let file = beginnings.first?.file { addLinks(of: run.testNotes, in: file) }
+    if recording.showsOrder, let file = beginnings.first?.file {
+      addLinks(of: record.recording.test, in: file)
+    }
     all.sort { $0.rank != $1.rank ? $0.rank < $1.rank : $0.moment < $1.moment }
     if !recording.showsOrder, let timed = orderedByTime() {
       all = timed
       recording.followsTimestamps = true
     }
-    if run.kind != .cluster { removeCleanUp(cutLinks: run.testNotes.cutLinks) }
+    if record.recording.kind != .cluster { removeCleanUp(cutLinks: record.recording.test.cutLinks) }
   }
 
   /// Nil for a stop and for a change of links.

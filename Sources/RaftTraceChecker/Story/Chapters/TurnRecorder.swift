@@ -38,9 +38,9 @@ struct TurnRecorder {
   private var receivedSnapshots = SlotArray(LogIndex.zero)
 
   /// Notes an event that is not yet recorded, and returns whether a turn precedes it.
-  mutating func isTurn(before event: TraceEvent, _ context: EventContext) -> Bool {
-    if context.dialect.isFromDeployedSystem || context.dialect.isGuess { recording.isOwnRun = false }
-    let passed = context.symbols.run.linkChangeCount(before: event.position, from: passedLinkChanges)
+  mutating func isTurn(before event: TraceEvent, _ context: EventContext, _ test: TestNotes) -> Bool {
+    if context.dialect.needs.denies(.regularLines) || context.dialect.isGuess { recording.isOwnRun = false }
+    let passed = test.changeCount(before: event.position, from: passedLinkChanges)
     let followsLinkChange = passed > passedLinkChanges
     passedLinkChanges = passed
     switch event.name {

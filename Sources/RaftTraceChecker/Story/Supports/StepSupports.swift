@@ -44,7 +44,7 @@ package struct StepSupports: Sendable {
 
   /// - Parameter record: has every state.
   init(_ record: TermRecord, _ symbols: TraceSymbols) {
-    judge = RecordJudge(record, Electorate(record, symbols), assuming: Assumptions.all.subtracting(.order))
+    judge = RecordJudge(record, Electorate(record, symbols), assuming: Needs.ofCause.subtracting(.order))
     let spans = record.histories.compactMap { history -> ClosedRange<SourcePosition>? in
       guard let first = history.states.first?.position, let last = history.states.last?.position else {
         return nil

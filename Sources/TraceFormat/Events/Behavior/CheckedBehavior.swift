@@ -1,5 +1,5 @@
 /// The states that a model checker printed, with its own verdict on them.
-package struct CheckedBehavior: Equatable, Sendable {
+package struct CheckedBehavior: Hashable, Sendable {
   /// Why the model checker stopped.
   package struct Failure: Equatable, Sendable {
     package enum Kind: String, CaseIterable, Sendable {
@@ -77,6 +77,9 @@ package struct CheckedBehavior: Equatable, Sendable {
   package var hasFixedMembers = false
 
   package init() {}
+
+  /// Few behaviors are ever compared, so their length is enough.
+  package func hash(into hasher: inout Hasher) { hasher.combine(states.count) }
 
   /// Whether nothing in the states was recognized as Raft's.
   package var hasNoServers: Bool { states.allSatisfy(\.servers.isEmpty) }

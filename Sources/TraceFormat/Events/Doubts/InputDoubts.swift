@@ -8,12 +8,6 @@ package struct InputDoubts: Sendable {
   package var placesOfLogs: [Int: [OrderDoubts.Place]] = [:]
   /// The first and the last line of each server log, which show its period even if they are no events.
   package var logEnds: [SourcePosition] = []
-  /// The paths of the logs that a user's mapping has read, which may be those of a test.
-  package var logsOfUnknownSystems: Set<String> = []
-  /// For each file that has one, the first line that seems to show a new leader and that a user's mapping skips.
-  package var skippedLeaderLines: [String: Int] = [:]
-  /// Whether a reader left out a term or an index because it was below an earlier one.
-  package var hasIgnoredDecrease = false
 
   /// Whether a program's prints show no vote for another server; nil until all of them are read.
   package var lacksVotes: Bool?
@@ -34,9 +28,6 @@ package struct InputDoubts: Sendable {
     }
     if !other.separateScopes.isEmpty { separateScopes = other.separateScopes }
     logEnds += other.logEnds
-    skippedLeaderLines.merge(other.skippedLeaderLines, uniquingKeysWith: min)
-    if other.hasIgnoredDecrease { hasIgnoredDecrease = true }
-    logsOfUnknownSystems.formUnion(other.logsOfUnknownSystems)
     placesOfLogs.merge(other.placesOfLogs) { $1 }
   }
 }

@@ -88,7 +88,9 @@ package struct MissingEntries {
   /// Logs of separate periods are not compared.
   ///
   /// - Parameter hasLed: whether a server, by its canonical name, won a term of a group.
-  package func all(_ symbols: TraceSymbols, hasLed: (GroupID, ServerID, Term) -> Bool) -> [AbandonedEntries] {
+  package func all(
+    in lifetimes: ClusterLifetimes, _ symbols: TraceSymbols, hasLed: (GroupID, ServerID, Term) -> Bool
+  ) -> [AbandonedEntries] {
     // Histories do not say to which of several groups a write went.
     let isOneGroup = Set(candidates.keys.map(\.group)).count == 1
     var reported: Set<TermOfGroup> = []
@@ -101,7 +103,7 @@ package struct MissingEntries {
       guard let held = longest[key], held.index > log.end.index, hasLed(key.group, leader, candidacy.term),
         case let holder = symbols.canonical(held.server)
       else { return nil }
-      let periods = symbols.run.lifetimes.periods.first { $0.groups.contains(key.group) }
+      let periods = lifetimes.periods.first { $0.groups.contains(key.group) }
       guard periods?.gap(in: [ServerLine(holder, held.at), ServerLine(leader, log.at.position)]) == nil,
         reported.insert(key).inserted
       else { return nil }

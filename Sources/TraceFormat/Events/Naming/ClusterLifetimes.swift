@@ -2,7 +2,7 @@
 ///
 /// A lifetime is the period in which a cluster's terms and indices continue. Each lifetime is a group of its own, so the input of
 /// an ordinary cluster leaves all lists empty. `raft-trace explain lifetime` has the rules.
-package struct ClusterLifetimes: Sendable {
+package struct ClusterLifetimes: Hashable, Sendable {
   /// The lifetimes that succeed another one; each comes after its predecessor.
   package var later: [ClusterLifetime] = []
   package var undecided: [UndecidedRestart] = []
@@ -10,8 +10,6 @@ package struct ClusterLifetimes: Sendable {
   package var periods: [LogPeriods] = []
   /// The servers that have lines in a lifetime, and none in its successor.
   package var formerServers: Set<ServerID> = []
-  /// For a member that never joined, the server that started on its machine as a cluster of its own.
-  package var strays: [ServerID: ServerID] = [:]
   /// The groups in which a member is assumed to have kept its state, as in a trace that does not come from server logs.
   package var groupsWithAssumedSurvivor: Set<GroupID> = []
   /// The groups in which the timestamps show each server starting without its state after an election.

@@ -1,5 +1,5 @@
 /// The periods of one cluster's logs, if some do not overlap and nothing shows that they are of one lifetime.
-package struct LogPeriods: Sendable {
+package struct LogPeriods: Hashable, Sendable {
   /// A time that overlapping logs cover.
   package struct Period: Hashable, Sendable {
     package var first: ServerLine

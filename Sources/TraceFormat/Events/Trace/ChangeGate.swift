@@ -9,14 +9,7 @@ package final class ChangeGate {
   ///
   /// An analysis sets it. The reading thread looks at it only after it has waited.
   package var keepsOldCommands = false
-  /// Guards what changes too often for the reader to wait; nil while there is only one thread.
-  package var lock: (acquire: () -> Void, release: () -> Void)?
 
   package func waitForAnalyses() { wait?() }
 
-  func withLock<Result>(_ body: () -> Result) -> Result {
-    lock?.acquire()
-    defer { lock?.release() }
-    return body()
-  }
 }

@@ -1,5 +1,5 @@
 /// The voters of a run whose lines show no configuration, as `--voters` declares them.
-package enum DeclaredVoters: Equatable, Sendable {
+package enum DeclaredVoters: Hashable, Sendable {
   case count(Int)
   case names([String])
 

@@ -1,9 +1,9 @@
-/// The commands that a program has printed, and what could not be compared in them.
+/// The commands that a program has printed.
 ///
 /// The texts serve only to compare two prints of one entry, and are never shown. The oldest are forgotten.
 package struct PrintedCommands {
   /// One print of a command.
-  package struct Print: Sendable {
+  package struct Print: Hashable, Sendable {
     package let command: PayloadHash
     package let position: SourcePosition
 
@@ -14,7 +14,7 @@ package struct PrintedCommands {
   }
 
   /// Two prints of one entry that differ, although they are not proven to be different commands.
-  package struct Mismatch: Sendable {
+  package struct Mismatch: Hashable, Sendable {
     package let index: LogIndex
     package let first: Print
     package let second: Print
@@ -29,6 +29,20 @@ package struct PrintedCommands {
     }
   }
 
+  /// What could not be compared.
+  package struct Limits: Hashable, Sendable {
+    /// The first mismatch that is due to the way in which the program prints.
+    package var habit: Mismatch?
+    /// The first mismatch that may be due to printing or to a fault.
+    package var doubt: Mismatch?
+    /// The first line whose command has an elision.
+    package var firstPartialLine: SourcePosition?
+    /// The first line whose command was not compared, because the other prints of its entry are forgotten.
+    package var firstForgottenLine: SourcePosition?
+
+    package init() {}
+  }
+
   /// Stands for a part of a command that its print does not show.
   package static let elision = "…"
   private static let elisionBytes = Array(elision.utf8)
@@ -39,15 +53,8 @@ package struct PrintedCommands {
   /// The approximate number of bytes that a text takes besides its own.
   private static let overhead = 64
 
-  /// The first mismatch that is due to the way in which the program prints.
-  package var habit: Mismatch?
-  /// The first mismatch that may be due to printing or to a fault.
-  package var doubt: Mismatch?
-  /// The first command with an elision, and the first line that has it.
+  /// The first command with an elision.
   package private(set) var firstPartial: PayloadHash?
-  package var firstPartialLine: SourcePosition?
-  /// The first line whose command was not compared, because the other prints of its entry are forgotten.
-  package var firstForgottenLine: SourcePosition?
 
   private var recent: [PayloadHash: [UInt8]] = [:]
   private var older: [PayloadHash: [UInt8]] = [:]

@@ -47,8 +47,9 @@ extension SourceDialect {
     isOrdered = dialects.count == 1 && first.isOrdered
     showsMessages = dialects.allSatisfy(\.showsMessages)
     isExcerpt = dialects.contains(where: \.isExcerpt)
-    isDrafted = dialects.allSatisfy(\.isDrafted)
+    if dialects.allSatisfy({ $0.defaults == first.defaults }) { defaults = first.defaults }
     isGuess = dialects.contains(where: \.isGuess)
+    isFromUnknownSystem = dialects.contains(where: \.isFromUnknownSystem)
     divergences = dialects.reduce([]) { $0.union($1.divergences) }
   }
 }

@@ -54,12 +54,17 @@ public struct SourceDialect: Hashable, Sendable {
   ///
   /// Such events are checked, but no verdict rests on them unless the user trusts the guess.
   public var isGuess = false
-  /// Whether the lines are a program's prints whose meaning is stated: by a drafted mapping, by `--line` or by their keys.
-  package var isDrafted = false
+  /// What the source's format says about the needs that no parameter declares.
+  package var defaults = SourceNeeds.Defaults.ofRecords
+  /// Whether a guess or a user's mapping has read the lines, so that it is unknown which steps their program logs.
+  package var isFromUnknownSystem = false
   /// What the source's implementation does differently from Figure 2.
   package var divergences: DivergenceSet = []
 
   public init() {}
+
+  /// Whether the messages are those that some program happens to print, so that a missing side means nothing.
+  package var printsSomeMessages: Bool { !isComplete && !showsMessages && (isGuess || isFromUnknownSystem) }
 
   /// The dialect of a native trace without a header.
   package static var undeclared: SourceDialect {
@@ -67,13 +72,4 @@ public struct SourceDialect: Hashable, Sendable {
     dialect.leavesCompletenessOpen = true
     return dialect
   }
-
-  /// Whether roles, logs and commits are assumed to change only at their lines, unless the trace shows that it omits some.
-  package var isReadAsWritten: Bool { leavesCompletenessOpen && coverage != .partial && !isGuess }
-
-  /// Whether summaries stand for the appends that were removed, so that their absence is no habit of the program.
-  package var summarizesAppends: Bool { isExcerpt && !showsMessages && (isComplete || isReadAsWritten) }
-
-  /// Whether the events come from a program's prints, which may be of several runs and show little of some servers.
-  package var isFromPrints: Bool { isGuess || isDrafted }
 }

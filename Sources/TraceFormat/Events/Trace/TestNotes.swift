@@ -11,6 +11,16 @@ package struct TestNotes: Sendable {
     }
   }
 
+  /// One thing that a tester does or says.
+  package enum Deed: Hashable, Sendable {
+    /// It cuts or restores a link; the event is the latest before that, with its time, or nil if the input does not tell.
+    case link(Link, isCut: Bool, after: SourcePosition?)
+    /// It begins or ceases to drop and delay messages.
+    case network(isUnreliable: Bool)
+    case failed(name: String, reason: String?)
+    case passed
+  }
+
   /// The events after `begin`, up to and including `end`, during which a server could not reach a majority.
   package struct Partition: Hashable, Sendable {
     package let begin: SourcePosition
@@ -25,14 +35,13 @@ package struct TestNotes: Sendable {
   private struct LinkChange: Sendable {
     let link: Link
     let isCut: Bool
-    let line: Int
     /// The latest event before the change, with its time.
-    let event: SourcePosition
+    var event: SourcePosition
   }
 
-  /// The entry of `unrecorded` for a trace whose recorder could not write.
+  /// The reason of `Note.unrecorded` for a trace whose recorder could not write.
   package static let failedWrite = "the recorder could not record all steps"
-  /// The entry for a trace that has one server of a cluster.
+  /// The reason for a trace that has one server of a cluster.
   package static let dividedCluster = "each server of this test has a trace of its own"
 
   /// Later changes are not kept, so that no partition is known from then on.
@@ -47,24 +56,38 @@ package struct TestNotes: Sendable {
   package var failure: (name: String, reason: String?)?
   /// Whether the tester's output shows that the test passed.
   package var hasPassed = false
-  /// What the recorder could not read.
-  package var unrecorded: [String] = []
+
+  package init() {}
 
   /// Whether a server and the voters that it can send requests to are a majority.
   package func reachesMajority(_ server: ServerID, of voters: [ServerID]) -> Bool {
     !voters.isEmpty && !TestNetwork(cutting: cutLinks).cutsOff(server, among: voters)
   }
 
-  /// Cuts or restores a link after an event; a line that is read again adds nothing to the history.
-  mutating func change(_ link: Link, isCut: Bool, line: Int, after event: SourcePosition?) {
+  /// Takes in a note, if it is about the test.
+  package mutating func add(_ note: Note) {
+    guard case .test(let deed) = note else { return }
+    switch deed {
+    case .link(let link, let isCut, let event): change(link, isCut: isCut, after: event)
+    case .network(let isUnreliable): self.isUnreliable = isUnreliable
+    case .failed(let name, let reason): failure = (name, reason)
+    case .passed: hasPassed = true
+    }
+  }
+
+  private mutating func change(_ link: Link, isCut: Bool, after event: SourcePosition?) {
     if isCut { cutLinks.insert(link) } else { cutLinks.remove(link) }
     guard let event, changes.count < Self.changeMaximum else { return }
-    if let last = changes.last, last.event.file != event.file || last.line >= line { return }
-    changes.append(LinkChange(link: link, isCut: isCut, line: line, event: event))
+    // Before its first event, a converted trace does not show which file its events cite.
+    if let last = changes.last, last.event.line == 0, event.line > 0 {
+      for i in changes.indices { changes[i].event.file = event.file }
+    }
+    if let last = changes.last, last.event.file != event.file { return }
+    changes.append(LinkChange(link: link, isCut: isCut, event: event))
   }
 
   /// How many changes of links precede a line, given that at least `count` do.
-  func changeCount(before line: SourcePosition, from count: Int) -> Int {
+  package func changeCount(before line: SourcePosition, from count: Int) -> Int {
     var count = count
     while count < changes.count, changes[count].event.file == line.file, changes[count].event < line {
       count += 1
@@ -94,7 +117,7 @@ package struct TestNotes: Sendable {
     var partitions = [Partition]()
     for change in changes where change.link.source == server {
       let wasConnected = links.reachesMajority(server, of: voters)
-      links.change(change.link, isCut: change.isCut, line: change.line, after: nil)
+      links.change(change.link, isCut: change.isCut, after: nil)
       guard links.reachesMajority(server, of: voters) != wasConnected else { continue }
       if !wasConnected {
         partitions[partitions.count - 1].end = change.event

@@ -35,8 +35,8 @@ extension TraceSymbols {
 
   /// The name by which reports call a lifetime of the input's only cluster that has several; nil for any other group.
   package func lifetimeName(of group: GroupID) -> String? {
-    guard isUnnamed(group), let number = run.lifetimes.number(of: group),
-      run.lifetimes.later.count(where: { $0.number == 2 }) == 1
+    guard isUnnamed(group), let number = lifetimeNames.numbers[group],
+      lifetimeNames.numbers.values.count(where: { $0 == 2 }) == 1
     else { return nil }
     return "lifetime \(number)"
   }
@@ -46,7 +46,7 @@ extension TraceSymbols {
     let first = source(of: a)
     let second = source(of: b)
     guard first == second else { return NaturalOrder.isBefore(self[first], self[second]) }
-    return (run.lifetimes.number(of: a) ?? 1, a) < (run.lifetimes.number(of: b) ?? 1, b)
+    return (lifetimeNames.numbers[a] ?? 1, a) < (lifetimeNames.numbers[b] ?? 1, b)
   }
 
   /// Whether a group is named after the cluster ID that its servers log.

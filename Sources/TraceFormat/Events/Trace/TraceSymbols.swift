@@ -35,8 +35,6 @@ public final class TraceSymbols {
   }
 
   package let gate = ChangeGate()
-  /// What the input shows of the run as a whole; the public API hands only the symbols from a reader to an analysis.
-  package let run: RunDescription
   private var storedTables = Tables()
   /// Every change passes the gate, so a lookup that usually finds its value must not use a mutating method.
   var tables: Tables {
@@ -66,6 +64,7 @@ public final class TraceSymbols {
   package var payloadTexts: PayloadTexts
   package var printedCommands = PrintedCommands()
   package var secretKeys = SecretKeys()
+  package var lifetimeNames = LifetimeNames()
   /// Which servers have events in which file.
   package var logOwners = LogOwners()
   /// The exports in which a collector names several pods or hosts, each of which is like a file of its own.
@@ -74,8 +73,6 @@ public final class TraceSymbols {
   package var hasLocalTimes = false
   /// What the readers know about the dates of the input; analyses do not use it.
   package var calendar = LogCalendar()
-  /// Whether any source's events are guesses, so that every output must say so.
-  package var hasGuesses = false
   /// By the path of a log's oldest file, the sorted ranges that map its numbers to files and lines.
   var sequels: [String: [Sequel]] = [:]
   /// By path, the locator of each file that was unwrapped or sorted.
@@ -92,7 +89,6 @@ public final class TraceSymbols {
 
   public init() {
     payloadTexts = PayloadTexts(gate: gate)
-    run = RunDescription(gate: gate)
     _ = storedTables.groupNames.intern("default")
   }
 

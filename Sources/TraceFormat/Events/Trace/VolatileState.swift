@@ -43,4 +43,12 @@ package struct FollowerProgress: Hashable, Sendable, BitwiseCopyable {
     self.nextIndex = nextIndex
     self.matchIndex = matchIndex
   }
+
+  /// The progress without a `matchIndex` that cannot stand for copies, because it is beyond the leader's log or `nextIndex`.
+  package func credible(inLogEndingAt lastIndex: LogIndex?) -> FollowerProgress {
+    guard let match = matchIndex.value else { return self }
+    let isBelowNext = nextIndex.value.map { match < $0 } ?? true
+    return lastIndex.mayBeAtLeast(match) && isBelowNext
+      ? self : FollowerProgress(follower: follower, nextIndex: nextIndex)
+  }
 }

@@ -46,6 +46,8 @@ package struct QuorumRecord {
   /// For each slot, the decisions that further reports may still justify.
   private var waiting: [[LateConfigurations]] = []
   private var settled: [SourcePosition: LateConfigurations] = [:]
+  /// The voters that the user has declared.
+  package var declared: [GroupID: ConfigurationID] = [:]
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
 
@@ -67,11 +69,11 @@ package struct QuorumRecord {
 
   /// The configuration that the user has declared for a group; nil if its lines show one, or a change.
   package func declaredConfiguration(of group: GroupID) -> ConfigurationID? {
-    guard !symbols.run.declaredConfigurations.isEmpty, self[group].first == nil, !self[group].hasChanged
+    guard !declared.isEmpty, self[group].first == nil, !self[group].hasChanged
     else {
       return nil
     }
-    return symbols.run.declaredConfigurations[group]
+    return declared[group]
   }
 
   /// Takes in the next line of a server.

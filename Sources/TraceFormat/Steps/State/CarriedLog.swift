@@ -7,7 +7,7 @@ package struct CarriedLog: Sendable {
   package struct Change: Sendable {
     /// The server's own entry before the batch that it appends or receives.
     package var predecessor: HeldEntry?
-    /// The first entry that an append replaces with a different one.
+    /// The first entry that an append or a listed log replaces with a different one.
     package var replaced: HeldEntry?
     /// Whether an append begins at an entry whose payload is forgotten, so that it may have replaced it.
     package var mayReplaceForgotten = false
@@ -280,6 +280,7 @@ package struct CarriedLog: Sendable {
 
   private mutating func moveEnd(to last: LogEntry, _ event: TraceEvent) {
     let earlierSnapshot = (limit ?? shown).snapshotIndex.value ?? .zero
+    if !event.isStart, let listed = event.observedLog { noteReplacement(by: listed.entries) }
     if !last.term.isKnown { dropDoubted() }
     require(last)
     let wasHeld = shown.holds(last)
@@ -293,6 +294,13 @@ package struct CarriedLog: Sendable {
       cite(from: last.index, through: last.index, Cited(.logEnd, by: event))
     }
     if last.index < earlierSnapshot, !event.observation.snapshotIndex.isKnown { doubt = .zero }
+  }
+
+  /// Logs that agree in their last common entry agree before it too (Raft §5.3), so most states need no search.
+  private mutating func noteReplacement(by listed: [LogEntry]) {
+    let end = shown.lastKnownIndex
+    guard let common = listed.last(where: { $0.index <= end }), shown.contradicts(common) else { return }
+    change.replaced = listed.first(where: shown.contradicts).flatMap { entry(at: $0.index) }
   }
 
   /// Notes that the log has an entry, which confirms a prefix of `limit`.

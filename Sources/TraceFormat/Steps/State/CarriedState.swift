@@ -1,13 +1,12 @@
 /// Each server's state, carried from event to event; the members are those of the selected server.
 ///
-/// Raft Figure 2 (State). Only `implied` assumes that the server follows Raft. The queries are inlined, because
+/// Raft Figure 2 (State).  Nothing in it assumes that the server follows Raft. The queries are inlined, because
 /// a call through a pointer would copy the whole state.
 package struct CarriedState {
 
   /// The part that outlasts an event; a store of many groups keeps only this for each server.
   private struct Lasting {
     var incarnation = ServerIncarnation()
-    var implied = TrackedState()
     @Indirect var log = CarriedLog()
     var requests = PendingRequests<SourcePosition>()
     var isWhole = false
@@ -16,8 +15,7 @@ package struct CarriedState {
   /// The selected server, whose place in `others` is unused.
   private var slot = 0
   private var others = SlotArray(Lasting())
-  /// What a correct server would have; the replay advances it.
-  package var implied = TrackedState()
+
   package private(set) var before = ServerIncarnation()
   package private(set) var after = ServerIncarnation()
   package var log = CarriedLog()
@@ -34,12 +32,10 @@ package struct CarriedState {
 
   package init() {}
 
-  package func implied(inSlot other: Int) -> TrackedState { other == slot ? implied : others[other].implied }
-
   package mutating func select(_ next: Int) {
     func exchange(with other: inout Lasting) {
       swap(&after, &other.incarnation)
-      swap(&implied, &other.implied)
+
       // Servers whose lines show no log go on sharing one.
       if !log.isBlank || !other.log.isBlank { swap(&log, &other.log) }
       swap(&requests, &other.requests)

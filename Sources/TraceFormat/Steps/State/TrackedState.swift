@@ -36,6 +36,8 @@ package struct TrackedState: Sendable, BitwiseCopyable {
   package private(set) var lastVote: TrackedValue<Ballot>?
   package private(set) var lastConfiguration: TrackedValue<ConfigurationID>?
 
+  package init(isExact: Bool = true) { self.isExact = isExact }
+
   package var term: Term? { lastTerm?.rulesOut(.termChange) == true ? lastTerm?.value : nil }
   package var role: Role? { lastRole?.isCurrent == true ? lastRole?.value : nil }
   /// The current term, if the program logs each change of it before any other line shows it.

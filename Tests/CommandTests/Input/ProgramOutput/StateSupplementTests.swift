@@ -55,7 +55,8 @@ struct StateSupplementTests {
     let lines = Self.election { _ in list }
     let outcome = try run(lines, "check --complete")
     #expect(outcome.status == 0 || outcome.status == 2, "\(outcome)")
-    #expect(try !run(lines, "convert").output.contains("configuration\""))
+    let converted = try run(lines, "convert --complete").output.split(separator: "\n").map(String.init)
+    #expect(try run(converted, "check").status == outcome.status)
   }
 
   @Test func `Peers leave out their own server, and count once they are stated`() throws {
@@ -112,6 +113,7 @@ struct StateSupplementTests {
       ])
     let outcome = try run(lines, "check --complete --strict")
     #expect(outcome.status != 1 && !outcome.words.contains("matchIndex"), "\(outcome)")
+    #expect(try run(lines, "convert").output.contains(#""matchIndex":{"1":8,"2":8}"#))
   }
 
   /// Server a commits three entries of term 1 and compacts two in term 2; server b then installs that snapshot.

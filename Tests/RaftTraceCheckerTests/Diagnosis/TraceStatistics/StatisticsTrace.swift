@@ -29,7 +29,13 @@ struct StatisticsTrace {
   func report(of events: [TraceEvent]) -> StatisticsReport {
     var collector = StatisticsCollector(symbols: builder.symbols)
     for event in events { collector.consider(event, dialect: builder.dialect) }
-    return collector.finish()
+    var checker = ProgressChecker(symbols: builder.symbols)
+    checker.consider(events, dialect: builder.dialect)
+    let progress = checker.finish()
+    collector.cite(progress)
+    var report = collector.finish()
+    report.addWarnings(of: progress)
+    return report
   }
 
   var report: StatisticsReport { report(of: events) }

@@ -31,7 +31,7 @@ struct FizzBeeCallTests {
     func check() throws -> (verdict: Verdict, events: [TraceEvent]) {
       let text = "[\(links.joined(separator: ",\n"))]".replacing("'", with: "\"")
       let result = try TraceChecker.check(sources: [ByteSource(bytes: Array(text.utf8))])
-      let behavior = try #require(result.symbols.run.behaviors.values.first)
+      let behavior = try #require(result.report.recording.behaviors.values.first)
       return (result.verdict, behavior.states.dropFirst().flatMap(\.events))
     }
 

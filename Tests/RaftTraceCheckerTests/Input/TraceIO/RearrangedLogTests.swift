@@ -22,7 +22,7 @@ struct RearrangedLogTests {
     let clean = try RearrangedSample(unchanged: run).check(isComplete: isComplete)
     #expect(isPlain(clean) == (run.kind != .violating))
     #expect(run.kind != .violating || !isComplete || clean.verdict == .violates)
-    #expect(clean.symbols.run.lifetimes.later.isEmpty == (run.kind != .recovered))
+    #expect(clean.report.recording.lifetimes.later.isEmpty == (run.kind != .recovered))
     var verdicts: [Verdict] = []
     for seed in Self.seeds {
       var random = SeededRandom(seed: seed * 1000 + UInt64(run.salt) * 2 + (isComplete ? 1 : 0))
@@ -66,6 +66,6 @@ struct RearrangedLogTests {
     }
     let result = try TraceChecker.check(sources: sources, options: CheckOptions())
     #expect(result.verdict == .conforms)
-    #expect(result.symbols.run.lifetimes.later.count == 1)
+    #expect(result.report.recording.lifetimes.later.count == 1)
   }
 }

@@ -5,7 +5,7 @@ import TraceFormat
 ///
 /// A line has the action, and then servers with their changes: `L2` leads term 2 (also `C` and `F`), `>a` votes for a, `+ab`
 /// counts the votes of a and b, `=12` is a log with entries of terms 1 and 2, `!1` is the commit index, and `@ab` is the
-/// configuration. A variable exists only if a line sets it.
+/// configuration. `$xy` gives the entries the commands x and y. A variable exists only if a line sets it.
 struct BehaviorSketch {
   enum Form: CaseIterable { case tlc, itf, fizzBee }
 
@@ -80,8 +80,13 @@ struct BehaviorSketch {
       server[sign, default: ""].compactMap { Self.names.firstIndex(of: String($0)) }
         .map { form == .fizzBee ? "\"Server\($0)\"" : "\"\(Self.names[$0])\"" }.joined(separator: ", ")
     }
-    let log = server["=", default: ""].map { form == .tlc ? "[term |-> \($0)]" : "{\"term\": \($0)}" }
-      .joined(separator: ", ")
+    let commands = Array(server["$", default: ""])
+    let entries = server["=", default: ""].enumerated().map { place, term in
+      let fields = [("term", "\(term)")] + commands.dropFirst(place).prefix(1).map { ("value", "\"\($0)\"") }
+      let text = fields.map { form == .tlc ? "\($0) |-> \($1)" : "\"\($0)\": \($1)" }.joined(separator: ", ")
+      return form == .tlc ? "[\(text)]" : "{\(text)}"
+    }
+    let log = entries.joined(separator: ", ")
     let optional: [(Character, String, String)] = [
       (">", "votedFor", servers(">").isEmpty ? "\"Nil\"" : servers(">")),
       ("=", "log", form == .tlc ? "<<\(log)>>" : "[\(log)]"), ("!", "commitIndex", server["!", default: ""]),

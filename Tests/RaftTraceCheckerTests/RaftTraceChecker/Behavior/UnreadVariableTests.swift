@@ -88,7 +88,7 @@ struct UnreadVariableTests {
         let text = (pieces[..<gap.lowerBound] + pieces[gap.upperBound...]).joined(separator: separator)
         let result = try TraceChecker.check(sources: [ByteSource(bytes: Array(text.utf8), name: "behavior")])
         #expect(result.verdict != .violates, "without \(gap)")
-        #expect(result.symbols.run.behaviors.values.first?.states.count(where: \.followsGap) == 1)
+        #expect(result.report.recording.behaviors.values.first?.states.count(where: \.followsGap) == 1)
       }
     }
   }

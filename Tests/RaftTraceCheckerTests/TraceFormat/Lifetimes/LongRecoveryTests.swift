@@ -33,7 +33,7 @@ struct LongRecoveryTests {
     }
     let result = try check(logs)
     #expect(result.verdict == .conforms)
-    #expect(result.symbols.run.lifetimes.later.map(\.origin) == [.wipe])
+    #expect(result.report.recording.lifetimes.later.map(\.origin) == [.wipe])
   }
 
   @Test("A log of the later lifetime that was checked with the earlier one proves nothing", .long)

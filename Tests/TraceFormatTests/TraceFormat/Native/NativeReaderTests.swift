@@ -109,7 +109,7 @@ struct NativeReaderTests {
   func noHeader() {
     let reading = NativeReading("\n \t\r\n{\"event\":\"start\",\"server\":\"n1\"}\r\n\n")
     #expect(reading.errors == [])
-    #expect(reading.dialect == .undeclared && reading.dialect.isReadAsWritten)
+    #expect(reading.dialect == .undeclared && reading.dialect.needs[.everyChange] == .suggested)
     #expect(reading.events.map(\.position.line) == [3])
     #expect(reading.tally.lines == 4)
     #expect(reading.tally.linesWithoutEvents == 3)

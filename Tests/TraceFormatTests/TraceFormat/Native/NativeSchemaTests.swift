@@ -39,7 +39,8 @@ struct NativeSchemaTests {
   func directiveKeysAgree(kind: NativeDirective.Kind) throws {
     let members = [
       #""source":1"#, #""dialect":{}"#, #""server":"a""#, #""other":"b""#, #""name":"n""#, #""file":"f""#,
-      #""reason":"r""#, #""at":"f:1""#, #""state":"reliable""#,
+      #""reason":"r""#, #""at":"f:1""#, #""state":"reliable""#, #""group":"g""#, #""count":3"#,
+      #""servers":["a"]"#, #""granted":["voters"]"#, #""denied":["order"]"#,
       kind == .link ? #""server":"a","other":"b","state":"up""# : #""state":"up""#,
     ]
     let bare = #"{"directive":"\#(kind.rawValue)"}"#

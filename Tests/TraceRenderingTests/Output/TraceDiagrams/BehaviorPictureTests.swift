@@ -42,7 +42,7 @@ import TraceFormat
     arguments: TestScale.sample(counterexamples))
   func boxes(_ path: String) throws {
     let result = try check(path)
-    let states = try #require(result.symbols.run.behaviors[TraceSymbols.defaultGroup]).states
+    let states = try #require(result.report.recording.behaviors[TraceSymbols.defaultGroup]).states
     let name = { (server: ServerID) in Sentences(forDiagrams: result.symbols).name(server) }
     for extent in [StorySelector.Extent.story, .upTo(3), .all] {
       let nodes = graph(result, extent).nodes

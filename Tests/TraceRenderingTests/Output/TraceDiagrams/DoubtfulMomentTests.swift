@@ -150,7 +150,7 @@ extension CheckedRun {
   fileprivate var lanes: PhaseLanes {
     get throws {
       let course = try #require(result.diagnosis.statistics.flatMap { ClusterCourse($0, result.symbols) })
-      return try #require(PhaseLanes(course, StatisticsSentences(forDiagrams: result.symbols)))
+      return try #require(PhaseLanes(course, StatisticsSentences(forDiagrams: result)))
     }
   }
 }

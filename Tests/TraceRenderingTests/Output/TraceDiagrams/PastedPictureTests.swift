@@ -111,7 +111,7 @@ struct PastedPictureTests {
     let folder = packageRoot.appendingPathComponent("Tests/Fixtures/Diagnosis/MultiDayLogs/\(name)").path
     let result = try TraceChecker.check(paths: (1...servers).map { "\(folder)/n\($0).log.gz" })
     let group = try #require(result.diagnosis.cluster)
-    let words = StatisticsSentences(forDiagrams: result.symbols)
+    let words = StatisticsSentences(forDiagrams: result)
     let periods = ServerPeriods.all(in: group, TimelineClock(group, marked: []), words: words)
     let fault = try #require(periods.compactMap(\.all.last).first { $0.descriptions.contains(text) })
     #expect(fault.line.map(words.sentences.location)?.hasSuffix(place) == true)
@@ -172,7 +172,7 @@ struct PastedPictureTests {
     let result = try Self.check("etcd-105-partition+quota")
     let group = try #require(result.diagnosis.cluster)
     let scene = GroupLanes(
-      group, words: StatisticsSentences(forDiagrams: result.symbols), course: result.course)
+      group, words: StatisticsSentences(forDiagrams: result), course: result.course)
     #expect(scene.all.map(\.name) == ["cluster", "n1", "n2", "n3"])
     let rows = scene.all.flatMap { row in
       (row.bars + row.incidents).filter { $0.title?.contains("cut off from the") == true }.map { _ in row.name
@@ -188,7 +188,7 @@ struct PastedPictureTests {
   func outageAndPhases(_ recording: String) throws {
     let result = try Self.check(recording)
     let course = try #require(result.course)
-    let scene = GroupLanes(course.group, words: StatisticsSentences(forDiagrams: result.symbols))
+    let scene = GroupLanes(course.group, words: StatisticsSentences(forDiagrams: result))
     let bars = scene.outages.bars.filter {
       $0.style != .possibleOutage && $0.during.length >= Thresholds.jitter
     }

@@ -81,7 +81,8 @@ struct SequenceDiagramTests {
     trace.add("n1", .messageReceived(answer))
     let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
-      clash: .twoVotes(voter: trace.id("n2"), trace.id("n1"), trace.id("n3"), Term(1)),
+      clash: .step(
+        .votesTwice(first: trace.id("n1"), second: trace.id("n3")), by: trace.id("n2"), in: Term(1)),
       witnesses: [
         Witness(
           position: position, server: trace.id("n2"), statement: .voted(candidate: trace.id("n1"), Term(1)))

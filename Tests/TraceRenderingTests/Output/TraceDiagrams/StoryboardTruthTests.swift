@@ -50,7 +50,7 @@ struct StoryboardTruthTests {
     arguments: TestScale.sample(BehaviorPictureTests.counterexamples))
   func behavior(_ path: String) throws {
     let run = try CheckedRun(at: path)
-    let states = try #require(run.result.symbols.run.behaviors[TraceSymbols.defaultGroup]).states
+    let states = try #require(run.result.report.recording.behaviors[TraceSymbols.defaultGroup]).states
     let selection = StorySelector(for: .stateGraph, of: run.result, extent: .story).finish()
     let board = try #require(Storyboard(selection, symbols: run.result.symbols))
     #expect((1...Beat.maximum).contains(board.beats.all.count))

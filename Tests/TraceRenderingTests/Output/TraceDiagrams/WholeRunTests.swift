@@ -86,7 +86,8 @@ struct WholeRunTests {
     let selection = run.selection(.all)
     let sentences = Sentences(forDiagrams: run.result.symbols)
     let rejections = selection.events.filter { $0.event.departingMessage?.body.isPositive == false }
-    let chosen = EventBeats(of: rejections.map(\.ordinal), in: selection.events, sentences)
+    let chosen = EventBeats(
+      of: rejections.map(\.ordinal), in: selection.events, recording: Recording(), sentences)
     let script = SequenceScript(chosen.beats, in: chosen.ordered, sentences)
     let asides = script.asides(SequenceWords(selection, symbols: run.result.symbols))
     #expect(chosen.beats.all.contains { $0.caption.contains("reject") })

@@ -53,7 +53,8 @@ struct EventSelectionTests {
     for _ in 0..<500 { trace.add("n1", .roleChanged(.leader), term: 78) }
     let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
-      clash: .twoVotes(voter: trace.id("n3"), trace.id("n1"), trace.id("n2"), Term(77)),
+      clash: .step(
+        .votesTwice(first: trace.id("n1"), second: trace.id("n2")), by: trace.id("n3"), in: Term(77)),
       witnesses: [
         Witness(
           position: vote, server: trace.id("n3"), statement: .voted(candidate: trace.id("n1"), Term(77)))

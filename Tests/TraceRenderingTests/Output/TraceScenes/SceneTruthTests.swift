@@ -64,8 +64,10 @@ struct SceneTruthTests {
   }
 
   private func check(_ recording: SimulatedRecording) -> CheckResult {
-    CheckResult(
-      TraceBuilder.check(recording.events, recording.dialect, recording.symbols), symbols: recording.symbols)
+    var checker = TraceChecker(symbols: recording.symbols)
+    checker.consider(items: recording.items)
+    for event in recording.events { checker.consider(event, dialect: recording.dialect) }
+    return CheckResult(checker.finishInput(tellsChapters: true), symbols: recording.symbols)
   }
 
   private func compare(

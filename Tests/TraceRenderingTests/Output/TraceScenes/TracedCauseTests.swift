@@ -65,7 +65,7 @@ struct TracedCauseTests {
   func leaderStays() throws {
     let account = try #require(
       Headline(try CheckedRun(at: "Tests/Fixtures/Verdict/TracedDamage/leader-stays.out").result).behavior)
-    #expect(account.wrongStep?.state == 10)
+    #expect(account.wrongState == 10)
     #expect(account.headline == "s1 did not step down when it saw a higher term")
     #expect(!account.lines.joined().contains(/started an election|both elected/), "\(account.lines)")
   }

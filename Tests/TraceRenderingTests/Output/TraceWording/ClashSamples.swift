@@ -15,20 +15,28 @@ struct ClashSample: Sendable {
 
   private static let elections = [
     Self(.twoLeaders(Cast.n1, Cast.n3, Term(4)), "n1 and n3 were both elected leader in term 4"),
-    Self(.twoVotes(voter: Cast.n2, Cast.n1, Cast.n3, Term(4)), "n2 voted for both n1 and n3 in term 4"),
-    Self(.twoVotes(voter: Cast.n2, Cast.n2, Cast.n3, Term(4)), "n2 voted for both itself and n3 in term 4"),
-    Self(.termFell(Cast.n2, from: Term(5), to: Term(4)), "n2's term fell from 5 to 4"),
     Self(
-      .voteForStaleLog(
-        voter: Cast.n2, candidate: Cast.n1, candidateLog: Cast.log(5, 2), voterLog: Cast.log(7, 3)),
+      .step(.votesTwice(first: Cast.n1, second: Cast.n3), by: Cast.n2, in: Term(4)),
+      "n2 voted for both n1 and n3 in term 4"),
+    Self(
+      .step(.votesTwice(first: Cast.n2, second: Cast.n3), by: Cast.n2, in: Term(4)),
+      "n2 voted for both itself and n3 in term 4"),
+    Self(
+      .step(.lowersTerm(from: Term(5), to: Term(4), inRestart: false), by: Cast.n2, in: Term(4)),
+      "n2's term fell from 5 to 4"),
+    Self(
+      .step(
+        .votesForStaleLog(candidate: Cast.n1, Cast.log(5, 2), own: Cast.log(7, 3)), by: Cast.n2, in: Term(4)),
       "n2 voted for n1, whose log ends at entry 5 (term 2), while its own ends at entry 7 (term 3)"),
     Self(
-      .voteForStaleLog(
-        voter: Cast.n2, candidate: Cast.n1, candidateLog: Cast.log(nil, 2), voterLog: Cast.log(nil, 3)),
+      .step(
+        .votesForStaleLog(candidate: Cast.n1, Cast.log(nil, 2), own: Cast.log(nil, 3)), by: Cast.n2,
+        in: Term(4)),
       "n2 voted for n1, whose log ends in term 2, while its own ends in term 3"),
     Self(
-      .voteForStaleLog(
-        voter: Cast.n2, candidate: Cast.n1, candidateLog: Cast.log(nil, nil), voterLog: Cast.log(7, 3)),
+      .step(
+        .votesForStaleLog(candidate: Cast.n1, Cast.log(nil, nil), own: Cast.log(7, 3)), by: Cast.n2,
+        in: Term(4)),
       "n2 voted for n1, whose log is behind its own"),
     Self(
       .campaignWithoutNewTerm(Cast.n1, Term(4)),
@@ -56,7 +64,7 @@ struct ClashSample: Sendable {
       .entryGap(Cast.n2, expected: LogIndex(8), found: LogIndex(9)),
       "n2 appended entry 9, but its next index was 8"),
     Self(
-      .leaderShortensLog(Cast.n1, Term(4), from: LogIndex(7)),
+      .step(.removesAsLeader(LogIndex(7)), by: Cast.n1, in: Term(4)),
       "n1 truncated its log from index 7 while it was leader in term 4"),
     Self(.entriesDiffer(LogIndex(7), Term(3)), "two different entries have index 7 and term 3"),
     Self(
@@ -66,12 +74,17 @@ struct ClashSample: Sendable {
 
   private static let commits = [
     Self(
-      .commitFell(Cast.n2, from: LogIndex(7), to: LogIndex(5)), "n2's commit index fell from 7 to 5"),
+      .step(.lowersCommit(from: LogIndex(7), to: LogIndex(5)), by: Cast.n2, in: Term(4)),
+      "n2's commit index fell from 7 to 5"),
     Self(
-      .commitsOldTerm(leader: Cast.n1, Term(4), LogIndex(7), entryTerm: .known(Term(3))),
+      .step(
+        .commitsOldTerm(LogEntry(index: LogIndex(7), term: .known(Term(3))), isOnEveryVoter: false),
+        by: Cast.n1, in: Term(4)),
       "n1 committed entry 7, of term 3, as leader of term 4"),
     Self(
-      .commitsOldTerm(leader: Cast.n1, Term(4), LogIndex(7), entryTerm: .unknown),
+      .step(
+        .commitsOldTerm(LogEntry(index: LogIndex(7), term: .unknown), isOnEveryVoter: false), by: Cast.n1,
+        in: Term(4)),
       "n1 committed entry 7, of an earlier term, as leader of term 4"),
     Self(
       .commitBeyondLog(Cast.n2, commitIndex: LogIndex(9), lastLogIndex: LogIndex(7)),
@@ -126,19 +139,22 @@ struct ClashSample: Sendable {
       .committedBeyondVerified(Cast.n1, LogIndex(9), Term(4), verified: .zero),
       "n1 committed entry 9 as a follower in term 4, but the leader had not verified any of its log"),
     Self(
-      .electedWithoutQuorum(Cast.n1, Term(4), votes: 1, voters: 3),
+      .step(.fewVotes(.init(supporters: [Cast.n1], shown: [], voterCount: 3)), by: Cast.n1, in: Term(4)),
       "n1 became leader in term 4 without a quorum: 1 vote from 3 voters"),
     Self(
-      .committedWithoutQuorum(Cast.n1, LogIndex(7), Term(4), acknowledgements: 2, voters: 5),
+      .step(
+        .fewCopies(LogIndex(7), .init(supporters: [Cast.n1, Cast.n2], shown: [], voterCount: 5)), by: Cast.n1,
+        in: Term(4)),
       "n1, leader in term 4, committed up to index 7 without a quorum: stored by 2 of 5 voters"),
   ]
 
   private static let restarts = [
     Self(
-      .voteForgotten(voter: Cast.n2, given: Cast.n1, now: nil, Term(4)), "n2 forgot its vote for n1 in term 4"
+      .step(.forgetsVote(Cast.n1, inRestart: false), by: Cast.n2, in: Term(4)),
+      "n2 forgot its vote for n1 in term 4"
     ),
     Self(
-      .voteForgotten(voter: Cast.n2, given: Cast.n2, now: Cast.n3, Term(4)),
+      .voteChanged(voter: Cast.n2, given: Cast.n2, now: Cast.n3, Term(4)),
       "n2's vote in term 4 changed from itself to n3"),
     Self(
       .durableTermLost(Cast.n2, had: Term(5), now: Term(3)),
@@ -156,6 +172,7 @@ struct ClashSample: Sendable {
       .acknowledgedWriteOverwritten(Cast.n1, LogIndex(9), by: Term(4)),
       "term 4 overwrote the write that n1 had acknowledged at index 9"),
     Self(.readOfUnwrittenValue, "a client read a value that nobody wrote"),
+    Self(.stall(Stall(.noElection, of: Cast.n2, in: Term(4))), "a server started no election"),
     Self(
       .notLinearizable(nil, operations: 3),
       "no order of 3 operations explains the results that the clients received"),
@@ -173,27 +190,27 @@ enum ClashKind: CaseIterable {
     appliedOutOfOrder, stateHashesDiffer, acknowledgedBehindOther, committedBeyondVerified,
     electedWithoutQuorum,
     committedWithoutQuorum, durableTermLost, durableEntriesLost, acknowledgedWriteLost,
-    acknowledgedWriteOverwritten, readOfUnwrittenValue, notLinearizable, brokenRules
+    acknowledgedWriteOverwritten, readOfUnwrittenValue, notLinearizable, brokenRules, stall
 
   init(_ clash: Clash) {
     self =
       switch clash {
       case .twoLeaders: .twoLeaders
-      case .twoVotes: .twoVotes
-      case .voteForgotten: .voteForgotten
-      case .termFell: .termFell
-      case .voteForStaleLog: .voteForStaleLog
+      case .step(.votesTwice, _, _): .twoVotes
+      case .step(.forgetsVote, _, _), .voteChanged: .voteForgotten
+      case .step(.lowersTerm, _, _): .termFell
+      case .step(.votesForStaleLog, _, _): .voteForStaleLog
       case .campaignWithoutNewTerm: .campaignWithoutNewTerm
       case .candidateVotesForOther: .candidateVotesForOther
       case .logTermNotBelowCampaign: .logTermNotBelowCampaign
       case .entryTermFalls: .entryTermFalls
       case .entryTermAheadOfServer: .entryTermAheadOfServer
       case .entryGap: .entryGap
-      case .leaderShortensLog: .leaderShortensLog
+      case .step(.removesAsLeader, _, _): .leaderShortensLog
       case .entriesDiffer: .entriesDiffer
       case .predecessorsDiffer: .predecessorsDiffer
-      case .commitFell: .commitFell
-      case .commitsOldTerm: .commitsOldTerm
+      case .step(.lowersCommit, _, _): .commitFell
+      case .step(.commitsOldTerm, _, _): .commitsOldTerm
       case .commitBeyondLog: .commitBeyondLog
       case .committedEntryLost: .committedEntryLost
       case .leaderLacksCommitted: .leaderLacksCommitted
@@ -203,15 +220,16 @@ enum ClashKind: CaseIterable {
       case .stateHashesDiffer: .stateHashesDiffer
       case .acknowledgedBehindOther: .acknowledgedBehindOther
       case .committedBeyondVerified: .committedBeyondVerified
-      case .electedWithoutQuorum: .electedWithoutQuorum
-      case .committedWithoutQuorum: .committedWithoutQuorum
+      case .step(.fewVotes, _, _): .electedWithoutQuorum
+      case .step(.fewCopies, _, _): .committedWithoutQuorum
       case .durableTermLost: .durableTermLost
       case .durableEntriesLost: .durableEntriesLost
       case .acknowledgedWriteLost: .acknowledgedWriteLost
       case .acknowledgedWriteOverwritten: .acknowledgedWriteOverwritten
       case .readOfUnwrittenValue: .readOfUnwrittenValue
       case .notLinearizable: .notLinearizable
-      case .brokenRules: .brokenRules
+      case .step, .brokenRules: .brokenRules
+      case .stall: .stall
       }
   }
 }

@@ -5,9 +5,7 @@ extension HistoryAnalysis {
   ///
   /// Most of the tens of thousands of groups in the logs of TiKV and CockroachDB are like this.
   package var isQuiet: Bool {
-    guard hasOnlyOneLeadership, hasOnlyOneCandidate, keepsItsServers, !isWatchedForProgress else {
-      return false
-    }
+    guard hasOnlyOneLeadership, hasOnlyOneCandidate, keepsItsServers else { return false }
     return evidence.group.servers.allSatisfy(\.isUneventful)
   }
 
@@ -29,10 +27,6 @@ extension HistoryAnalysis {
   private var keepsItsServers: Bool {
     guard history.membershipChanges.isEmpty, history.restarts.isEmpty else { return false }
     return evidence.attempts.values.allSatisfy { $0.count == 1 && $0[0].left == nil && $0[0].manner == nil }
-  }
-
-  private var isWatchedForProgress: Bool {
-    evidence.group.progress != nil || !evidence.group.standstills.isEmpty || !evidence.group.dueSteps.isEmpty
   }
 }
 

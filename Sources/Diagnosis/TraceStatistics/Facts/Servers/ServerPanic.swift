@@ -10,6 +10,12 @@ package struct ServerPanic: ServerFact {
   package var wereMissingAtStart = false
   package var lines: [SourcePosition] = []
 
+  package init(server: ServerID, detail: NameID?, lines: [SourcePosition]) {
+    self.server = server
+    self.detail = detail
+    self.lines = lines
+  }
+
   package var missingCount: Int? {
     missing.map { Int(clamping: $0.upperBound.rawValue - $0.lowerBound.previous.rawValue) }
   }

@@ -6,5 +6,5 @@ extension WarningKind {
   public static let applyStalled = WarningKind(
     name: "ApplyStalled", category: .noProgress,
     summary: "a state machine stopped applying",
-    rule: { [any Fact](joining: $0.stalls(.applyStalled), $0.reports(.applyBehind)) })
+    rule: { $0.reports(.applyBehind) })
 }

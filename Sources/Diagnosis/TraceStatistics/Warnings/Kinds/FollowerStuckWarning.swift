@@ -17,6 +17,6 @@ extension WarningKind {
           && own?.segments.last?.leader == nil
       }
       return [any Fact](
-        joining: evidence.stalls(.nextIndexStuck), candidates, evidence.reports(.catchUpFailed))
+        joining: candidates, evidence.reports(.catchUpFailed))
     })
 }

@@ -1,5 +1,3 @@
-package import TraceHistory
-
 /// The warnings that only a recording of every message can raise.
 extension WarningKind {
   /// A server receives requests and does not answer them.
@@ -36,46 +34,4 @@ extension WarningKind {
   /// A server never releases its lock.
   package static let lockHeld = WarningKind(
     name: "LockHeld", category: .noProgress, summary: "a server never released its lock")
-}
-
-extension ProgressFailure {
-  package var warningKind: WarningKind {
-    switch kind {
-    case .noLeaderElected, .noElectionStarted: .leaderless
-    case .entryNotCopied: .followerStuck
-    case .entryNotCommitted, .commitNotLearned: .commitStalled
-    case .lockHeld: .lockHeld
-    case .unanswered: .requestsUnanswered
-    case .noElection: .noElection
-    case .voteRefused: .voteRefused
-    case .votesNotRequested: .votesNotRequested
-    case .votesNotCounted: .votesNotCounted
-    case .splitVotes: .splitVotes
-    case .equalTimeouts: .timeoutsNotRandomized
-    case .timerNotReset: .timerNotReset
-    case .leaderSilent: .leaderSilent
-    case .staleLeader: .staleLeader
-    case .nextIndexStuck, .slowBackoff, .snapshotRepeated, .entriesRejected, .entriesNotSent: .followerStuck
-    case .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored: .commitStalled
-    case .applyStalled, .entryNotApplied: .applyStalled
-    }
-  }
-}
-
-extension [ClusterWarning] {
-  /// Adds the warning about a missing step; the facts of an earlier warning of its kind refine it.
-  mutating func add(missingStep warning: ClusterWarning) {
-    guard let place = firstIndex(where: { $0.kind == warning.kind }) else { return append(warning) }
-    let stated = warning.facts.all(ProgressFailure.self)
-    let further = self[place].facts.filter { fact in
-      guard let step = (fact as? ReplicationStall)?.step else { return true }
-      return !stated.contains { $0.kind == step.kind && $0.lines == step.lines }
-    }
-    self[place].facts = warning.facts + further
-  }
-}
-
-extension ClusterWarning {
-  /// The step that did not happen, if the warning is about an implementer's run.
-  package var missingStep: ProgressFailure? { facts.first as? ProgressFailure }
 }

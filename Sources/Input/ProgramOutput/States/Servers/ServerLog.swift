@@ -25,7 +25,7 @@ struct ServerLog {
     }
     reading.hasUnreadLog = states.logs.form == .lengths && !log.isEmpty
     if let last = log.last { reading.hidesCommands = last.hidesCommand && !last.mayBeSentinel }
-    let first = firstIndex(of: log, in: new, highestCommit: highestCommit, states, symbols)
+    let first = firstIndex(of: log, in: new, highestCommit: highestCommit, states)
     isPlaced = first != nil
     entries = log
     guard let first else {
@@ -80,7 +80,7 @@ struct ServerLog {
 
   /// The index of the first element; nil if that is open.
   private func firstIndex(
-    of log: [Entry], in new: StateRecord, highestCommit: Int, _ states: PrintedStates, _ symbols: TraceSymbols
+    of log: [Entry], in new: StateRecord, highestCommit: Int, _ states: PrintedStates
   ) -> Int? {
     let numbering = states.numbering
     if states.placement.isOpen, new.has(.logOffset) || new.has(.lastIndex) {
@@ -95,7 +95,7 @@ struct ServerLog {
     if showsNoIndex {
       let assumedCommit = new.isUnreadable(.commitIndex) ? highestCommit : 0
       let commit = numbering.index(.commitIndex, of: new) ?? assumedCommit
-      if mayHaveMoved(log, commit: commit, isLeader: new.role == .leader, states, symbols) { return nil }
+      if mayHaveMoved(log, commit: commit, isLeader: new.role == .leader, states) { return nil }
     }
     return states.placement.firstIndex(of: log, in: new, numbering)
   }
@@ -105,15 +105,13 @@ struct ServerLog {
   ///     node=n1 log=[a, b, c] commitIndex=3
   ///     node=n1 log=[c] commitIndex=3
   private func mayHaveMoved(
-    _ log: [Entry], commit: Int, isLeader: Bool, _ states: PrintedStates, _ symbols: TraceSymbols
+    _ log: [Entry], commit: Int, isLeader: Bool, _ states: PrintedStates
   ) -> Bool {
     let mayBeCompacted = LogPlacement.mayBeCompacted(log, after: entries, commit: commit)
     let own = log.drop(while: \.mayBeSentinel)
     let lacksCommitted = commit > own.count
     let isShortFollower = !isLeader && (mayBeCompacted || lacksCommitted)
-    if isShortFollower, !states.hidesCompaction, symbols.run.habits.isRuledOut(.compactsSilently) {
-      return false
-    }
+    if isShortFollower, !states.hidesCompaction, states.takesShortLogAsWhole { return false }
     if mayBeCompacted { states.hidesCompaction = true }
     guard states.hidesCompaction || lacksCommitted else { return false }
 

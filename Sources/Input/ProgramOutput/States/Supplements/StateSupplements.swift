@@ -10,14 +10,13 @@ struct StateSupplements {
     var lists: [PrintedValue] = []
     var configuration: Configuration?
     var leads = false
-    /// The highest term that the server has led, and the highest `matchIndex` of each follower in it.
-    var ledTerm = Term.zero
-    var matches: [ServerID: LogIndex] = [:]
   }
 
   private var latest: [LineOwner: Latest] = [:]
   /// Whether a list that was taken for the voters has changed as no configuration does.
   private var refutesGuess = false
+  /// Whether the configurations of the events may list other servers than the voters.
+  private(set) var mayMisstateVoters = false
 
   mutating func add(
     of record: StateRecord, to event: inout TraceEvent, _ states: PrintedStates, _ names: ServerAliases,
@@ -34,12 +33,8 @@ struct StateSupplements {
     if let configuration = configuration(in: record, &own, keepsOffice: keepsOffice, states, names, &tally) {
       event.observation.configuration = .known(names.symbols.configuration(configuration))
     }
-    guard leads, let term = own.term, term >= own.ledTerm else { return }
-    if term > own.ledTerm { own.matches = [:] }
-    own.ledTerm = term
-    let progress = states.progress.followers(in: record, states, names).map {
-      Self.consistent($0, lastIndex: event.observation.lastLogIndex.value, &own.matches)
-    }
+    guard leads else { return }
+    let progress = states.progress.followers(in: record, states, names)
     if !progress.isEmpty { event.volatileState = VolatileState(progress: progress) }
   }
 
@@ -48,7 +43,7 @@ struct StateSupplements {
     _ names: ServerAliases, _ tally: inout ReadingTally
   ) -> Configuration? {
     let voters = states.voters
-    let yieldsToUser = voters.isGuess && names.symbols.run.voters != nil
+    let yieldsToUser = voters.isGuess && states.hasDeclaredVoters
     guard let key = voters.key, !yieldsToUser, !refutesGuess else { return nil }
     let lists = record.supplements.filter { $0.meaning?.listsServers == true }.map(\.value)
     if lists != own.lists {
@@ -61,7 +56,7 @@ struct StateSupplements {
       if !tally.namedFields.contains(field) { tally.namedFields.append(field) }
       // The server's earlier voters would pass for those of a record that hides its own.
       if voters.isGuess || previous != nil && own.configuration == nil {
-        names.symbols.run.guessesVoters = true
+        mayMisstateVoters = true
       }
       if voters.isGuess, tally.printedStates?.guessedVotersKey == nil {
         tally.printedStates?.guessedVotersKey = key
@@ -72,21 +67,6 @@ struct StateSupplements {
     // A guess must not accuse a server of campaigning as an outsider.
     let mayAccuse = voters.isGuess && !isListed && record.role != .follower
     return refutesGuess || mayAccuse ? nil : own.configuration
-  }
-
-  /// Leaves out a `matchIndex` that Figure 2 rules out, because programs count differently and keep stale values.
-  private static func consistent(
-    _ printed: FollowerProgress, lastIndex: LogIndex?, _ matches: inout [ServerID: LogIndex]
-  ) -> FollowerProgress {
-    guard let match = printed.matchIndex.value else { return printed }
-    let isWithinLog = match <= lastIndex ?? .zero
-    let isBelowNext = printed.nextIndex.value.map { match < $0 } ?? true
-    let keepsRising = match >= matches[printed.follower] ?? .zero
-    guard isWithinLog, isBelowNext, keepsRising else {
-      return FollowerProgress(follower: printed.follower, nextIndex: printed.nextIndex)
-    }
-    matches[printed.follower] = match
-    return printed
   }
 }
 

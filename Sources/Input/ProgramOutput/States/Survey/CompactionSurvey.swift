@@ -7,8 +7,6 @@ import TraceReading
 /// Leaders compact too, and a compacted log never gets its first entries back.
 struct CompactionSurvey {
   private struct PrintedLog {
-    /// The place of its record in the sample.
-    let record: Int
     let elements: [EntryLayout.Entry]
     let commit: Int
     let leads: Bool
@@ -31,23 +29,23 @@ struct CompactionSurvey {
       guard let elements = logs[number], let commit = numbering.index(.commitIndex, of: record) else {
         continue
       }
-      let log = PrintedLog(record: number, elements: elements, commit: commit, leads: record.role == .leader)
+      let log = PrintedLog(elements: elements, commit: commit, leads: record.role == .leader)
       logsByServer[record.server, default: []].append(log)
       if log.leads, !log.isShort { leadersCommit = max(leadersCommit, commit) }
     }
   }
 
-  /// The first record whose log is short although nothing was compacted; nil if any log may be compacted, or none is short.
-  var recordWithoutCompaction: Int? {
-    var first: Int?
+  /// Whether a log is short although nothing was compacted; false if any log may be compacted.
+  var hasShortWholeLog: Bool {
+    var isFound = false
     for logs in logsByServer.values {
       for place in logs.indices.dropFirst() where mayBeCompacted(at: place, in: logs) {
-        guard isCutOrBehind(at: place, in: logs) else { return nil }
-        first = min(first ?? .max, logs[place].record)
+        guard isCutOrBehind(at: place, in: logs) else { return false }
+        isFound = true
       }
-      if logs.first?.isShort == true { return nil }
+      if logs.first?.isShort == true { return false }
     }
-    return first
+    return isFound
   }
 
   private func mayBeCompacted(at place: Int, in logs: [PrintedLog]) -> Bool {

@@ -221,7 +221,7 @@ extension LogMapping {
       name: readsStates ? Self.statesName : guessesOthers ? LogGuess.format.name : Self.statedLinesName,
       title: "lines that --line describes")
     parts.dialect.isGuess = guessesOthers
-    parts.dialect.isDrafted = !guessesOthers
+    if !guessesOthers { parts.dialect.defaults = .ofPrints }
     parts.readsStates = readsStates
     parts.add(patterns)
     self.init(parts, isFromKnownSystem: false)

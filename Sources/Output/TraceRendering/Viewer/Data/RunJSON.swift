@@ -18,10 +18,11 @@ struct RunJSON {
   private let clients: [NameID]
   private let clientLanes: [NameID: Int]
   private let states: RunStates
+  private let test: TestNotes
 
   init(
     _ run: ViewerRun, finalStates: [(server: ServerID, state: ViewerRecording.LaneState)],
-    words: StepSentences
+    test: TestNotes, words: StepSentences
   ) {
     let symbols = words.sentences.symbols
     let sorted = finalStates.map { (lane: $0, name: words.sentences.name($0.server)) }.sorted { a, b in
@@ -33,6 +34,7 @@ struct RunJSON {
     .uniqued.sorted { NaturalOrder.isBefore(symbols[$0], symbols[$1]) }
     clientLanes = Dictionary(uniqueKeysWithValues: zip(clients, sorted.count...))
     self.run = run
+    self.test = test
     self.words = words
     self.symbols = symbols
     servers = sorted.map(\.server)
@@ -69,7 +71,7 @@ struct RunJSON {
       let writer = SceneJSON(scene, of: run, words.sentences, lines: lines) { lane($0) }
       json.object("scene") { writer.write(to: &$0) }
     }
-    json.objects("networks", ViewerNetwork.changes(in: run, of: servers, symbols)) { json, change in
+    json.objects("networks", ViewerNetwork.changes(in: run, of: servers, by: test, symbols)) { json, change in
       json.member("step", change.step)
       change.network.write(to: &json) { lane($0) }
     }

@@ -30,7 +30,7 @@ struct ViewerFinding {
     let report = result.report
     let diagnosis = result.diagnosis
     let context = ReportContext(result)
-    let words = StatisticsSentences(forDiagrams: context.symbols)
+    let words = StatisticsSentences(forDiagrams: context.symbols, context.recording)
     let marks = StoryMarks(result)
     let subject = diagnosis.story?.subject
     let violations = report.violations.filter { $0 != subject }
@@ -60,7 +60,7 @@ struct ViewerFinding {
     return [story]
       + result.report.violations.filter { seen.insert($0.property).inserted }.map { violation in
         var finding = ViewerFinding(violation, sentences)
-        let states = result.symbols.run.behaviors[violation.group]?.states ?? []
+        let states = result.report.recording.behaviors[violation.group]?.states ?? []
         for (i, mark) in finding.marks.enumerated() {
           finding.marks[i].number = states.first { $0.position == mark.position }?.number
         }
@@ -140,7 +140,7 @@ struct ViewerFinding {
     headline = words.title(warning)
     details = [
       ("Evidence:", words.sentence(warning.facts[0])),
-      ("Background:", warning.kind.background(isTest: words.sentences.symbols.run.kind == .test)),
+      ("Background:", warning.kind.background(isTest: words.recording.kind == .test)),
     ]
     marks = []
     let shown = warning.facts.prefix(Self.evidenceMaximum)

@@ -41,10 +41,9 @@ struct ViewerNetwork {
   }
 
   /// Each network that a test makes during a run, with the first step that follows it.
-  static func changes(in run: ViewerRun, of servers: [ServerID], _ symbols: TraceSymbols)
+  static func changes(in run: ViewerRun, of servers: [ServerID], by notes: TestNotes, _ symbols: TraceSymbols)
     -> [(step: Int, network: ViewerNetwork)]
   {
-    let notes = symbols.run.testNotes
     var pending = notes.linkChanges[...]
     var network = TestNetwork()
     var voters = servers

@@ -110,8 +110,8 @@ package struct ViewerRecording {
       ? nil : StorySelector(for: .sequenceDiagram, of: result, filter: filter)
     turns = selectsStory && anchors == nil ? StorySelector(for: .stateGraph, of: result, filter: filter) : nil
     // A comparison, which gives its own anchors, aligns events and not states.
-    for group in result.symbols.run.behaviors.keys.sorted() where anchors == nil && behavior != nil {
-      if let own = group == behavior?.group ? behavior : DrawnBehavior(group, result.symbols) { add(own) }
+    for group in result.report.recording.behaviors.keys.sorted() where anchors == nil && behavior != nil {
+      if let own = group == behavior?.group ? behavior : DrawnBehavior(group, result) { add(own) }
     }
   }
 

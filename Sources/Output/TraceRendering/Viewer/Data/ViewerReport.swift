@@ -28,8 +28,9 @@ struct ViewerReport {
   private var clocks: [Int: TimelineClock] = [:]
 
   /// - Parameter values: what a read that breaks linearizability could have returned.
-  init(_ headline: Headline, values: String?, _ diagnosis: Diagnosis, _ symbols: TraceSymbols) {
-    words = StatisticsSentences(forDiagrams: symbols)
+  init(_ headline: Headline, values: String?, _ result: CheckResult) {
+    let diagnosis = result.diagnosis
+    words = StatisticsSentences(forDiagrams: result)
     groups = diagnosis.statistics?.groups ?? []
     if let behavior = headline.behavior {
       add(behavior)
@@ -38,7 +39,8 @@ struct ViewerReport {
       addBeforeStory(account)
     } else if let story = headline.story {
       add(story, values: values)
-      let incidents = diagnosis.story != nil && symbols.run.kind != .test ? diagnosis.cluster?.incidents : nil
+      let incidents =
+        diagnosis.story != nil && words.recording.kind != .test ? diagnosis.cluster?.incidents : nil
       if let account = headline.violatedCluster { addDataAtRisk(in: account) }
       if headline.violatedCluster?.endangering?.holders.isEmpty != false { addRepair(incidents ?? []) }
     } else if let cluster = headline.cluster {

@@ -23,9 +23,9 @@ extension StatsFinding {
     evidence = fact.lines
   }
 
-  /// The name of a fact's kind in JSON; one without a form is named after its type.
+  /// The name of a fact's kind in JSON; one without a form is named after its type, and a missing step has a fixed name.
   static func kindName(of fact: any Fact) -> String {
-    let type = String(describing: type(of: fact))
+    let type = fact is Finding ? "progressFailure" : String(describing: type(of: fact))
     return StatsFinding(fact).kind?.rawValue ?? type.prefix(1).lowercased() + type.dropFirst()
   }
 }

@@ -171,12 +171,13 @@ extension FindingForm {
         kind: $0.follower == nil ? .applyLag : .replicationLag, others: $0.follower.asList,
         index: $0.follower == nil ? $0.lag.target : nil, count: $0.lag.largest, total: $0.lag.last)
     },
-    FindingForm(ReplicationStall.self) { stall in
-      let step = stall.step
-      guard step.kind != .nextIndexStuck else {
+    FindingForm(Finding.self) { finding in
+      let step = finding.stall
+      guard step.isStandstill else { return StatsFinding() }
+      if case .nextIndexStuck(let followerEnd) = step.kind {
         return StatsFinding(
           kind: .followerStuck, others: [step.server], term: step.term, index: step.indices.first,
-          earlierIndex: step.peerLastIndex, count: stall.rejections, duration: step.bounds)
+          earlierIndex: followerEnd, count: step.rejections, duration: step.bounds)
       }
       let isApply = step.kind == .applyStalled
       return StatsFinding(

@@ -81,14 +81,21 @@ struct BehaviorScreen {
     let steps = section { page in
       page.paragraph("The violation depends on these steps:", .heading)
       let places = LinePlaces(whole.context.symbols)
-      page.append(table(account.story.dependencies) { places.location($0, isNamed: true) })
+      page.append(table(account.told.dependencies) { places.location($0, isNamed: true) })
     }
     return [steps] + proofs + [section(writeVariables)]
   }
 
+  /// Whether the verdict or the cause is open for want of a variable.
+  private var mayUseMapping: Bool {
+    if whole.report.verdict == .inconclusive { return true }
+    guard let step = account.wrongStep else { return false }
+    return step.mayFollowFault && !step.unreadVariables.isEmpty
+  }
+
   /// Whether the first screen asks for a mapping; a specification of another system needs none.
   private var needsMapping: Bool {
-    whole.report.verdict == .inconclusive && account.behavior.mappingDraft != nil
+    mayUseMapping && account.behavior.mappingDraft != nil
       && !account.behavior.hasNoServers
   }
 
@@ -108,7 +115,10 @@ struct BehaviorScreen {
 
   private var mapping: TextPage {
     section { page in
-      guard whole.report.verdict == .inconclusive, let draft = account.behavior.mappingDraft else { return }
+      guard mayUseMapping, let draft = account.behavior.mappingDraft else { return }
+      for finding in account.findings(isBrief: true).prefix(1) where account.wrongStep != nil {
+        page.paragraph("\(finding.label) \(finding.text)", hanging: 2)
+      }
       page.paragraph("Complete this mapping, and save it as spec.yaml:")
       // A line of YAML must be neither wrapped nor cut.
       page.append(

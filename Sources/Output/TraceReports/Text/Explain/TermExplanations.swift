@@ -108,7 +108,7 @@ enum TermExplanations {
       paragraphs: [
         "check names the first of five steps that is due: elect, copy, commit, learn and apply. The first line then says “CONFORMS – safe, but …”, and --fail-on step fails.",
         "A server is stuck if it takes 10 more steps without the one that is due, over 0.5 s if the lines have timestamps. A line with its state is a step, even if nothing has changed. Without timestamps, 30 other events count as much. With timestamps, a state machine is stuck after 1 s.",
-        "If no term rises while a quorum runs without a leader, a follower is stuck after 30 steps, or after 6 s. A server that asks for pre-votes may be cut off.",
+        "If no term rises while a quorum runs without a leader, a follower is stuck after 6 s, or after three times the steps that an earlier election took to begin, and at least 30; without such an election, after 900. A quorum is also stuck once each has restarted 10 times. A server that asks for pre-votes may be cut off.",
         "A program may also print at each tick of its timer. A server must then take three times the steps that preceded the first election.",
         "If the trace shows replies, they must keep reaching the leader. Without messages, a follower whose replies are lost looks stuck.",
         "A leader whose nextIndex is still falling makes progress. A printed nextIndex or matchIndex also narrows the hint.",

@@ -103,23 +103,52 @@ extension ScreenFrame {
 
   /// Nil unless the group is a test's, and has chapters.
   private func chapters(of group: GroupID, _ limits: ScreenLimits) -> TextPage? {
-    guard let whole = report.chaptersOfTest(in: group, context.symbols) else { return nil }
+    guard let whole = report.chaptersOfTest(in: group) else { return nil }
     return limits.cached(.chapters(group)) {
       let told = ChapterWords(whole.fitted(toLines: limits.chapterLines), sentences)
       return section { page in
-        StoryList(rows: rows, symbols: context.symbols, hasChapters: true).write(told.steps, to: &page)
+        StoryList(rows: rows, context: context, hasChapters: true).write(told.steps, to: &page)
         page.paragraph(told.conclusion)
       }
     }
   }
 
+  /// The chapters of the tests that matter most, and a count of the others.
+  private func chapters(_ limits: ScreenLimits) -> [TextPage] {
+    let all = report.chapters.keys.sorted(by: context.symbols.isListedBefore)
+    guard report.groups > 1 else { return all.compactMap { chapters(of: $0, limits) } }
+    func weight(_ group: GroupID) -> (Int, Int, Int) {
+      let isWarned = diagnosis.warnings.contains { $0.group == group }
+      let told = report.chapters[group]
+      return (isWarned ? 1 : 0, told?.total.elections ?? 0, told?.finalState.count ?? 0)
+    }
+    let suspects = all.filter(isSuspect)
+    let chosen = (suspects.isEmpty ? all : suspects).sorted { weight($0) > weight($1) }.prefix(limits.groups)
+    let pages = all.filter(chosen.contains).compactMap { group in
+      chapters(of: group, limits).map { told in
+        section { page in
+          page.paragraph(words.heading(ofTest: group), .heading, maximum: 1)
+          page.append(told)
+        }
+      }
+    }
+    let rest = all.filter { !chosen.contains($0) }
+    guard !rest.isEmpty else { return pages }
+    let changed = rest.count { (report.chapters[$0]?.total.elections).isKnownAbove(1) }
+    let summary = words.summary(
+      ofGroups: rest.count, changed: changed, names: rest.prefix(3).map { sentences.name($0) })
+    return pages + [section { $0.paragraph(summary, maximum: 2) }]
+  }
+
+  /// Whether a group has a failed test, or suspect leaders, votes or entries; kinds sort by severity.
+  private func isSuspect(_ group: GroupID) -> Bool {
+    diagnosis.warnings.contains { $0.group == group && $0.kind <= .suspectedDivergence }
+  }
+
   /// The leaders or the chapters of the groups that matter most, and a count of the others.
   func leaders(_ limits: ScreenLimits) -> [TextPage] {
-    // Kinds sort by severity: these groups have a failed test, or suspect leaders, votes or entries.
-    let suspects = groups.filter { group in
-      !limits.isDetailed
-        && diagnosis.warnings.contains { $0.group == group.group && $0.kind <= .suspectedDivergence }
-    }
+    guard diagnosis.statistics != nil else { return chapters(limits) }
+    let suspects = groups.filter { !limits.isDetailed && isSuspect($0.group) }
     let shown = (suspects.isEmpty ? groups : suspects).mostEventful(limits.groups)
     let warned = warningList(limits).shownFacts(of: shownWarnings(limits))
     let tables = shown.flatMap { group -> [TextPage] in

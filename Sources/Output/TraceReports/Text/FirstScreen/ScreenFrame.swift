@@ -28,7 +28,7 @@ struct ScreenFrame {
 
   /// Whether the run is a test or a simulation, whose report leaves all but the finding to `--details`.
   var isShort: Bool {
-    let run = context.symbols.run
+    let run = context.recording
     guard headline.cluster == nil, headline.violatedCluster == nil else { return false }
     let isOwnTrace = !run.declaresKind && context.inputs.allSatisfy { $0.format == InputFormat.native.name }
     return run.kind == .test || run.kind == .cluster && isOwnTrace && !context.symbols.hasServerLogs
@@ -48,7 +48,7 @@ struct ScreenFrame {
     let height = whole.options.heightMaximum
     // The print to add takes the room of the leaders, but not that of a finding.
     let yieldsToPrint = headline.story == nil && input.printAdvice != nil
-    let hasQuotations = !context.symbols.run.quotations.isEmpty && !yieldsToPrint
+    let hasQuotations = !context.quotations.isEmpty && !yieldsToPrint
     let extra = hasQuotations ? min(height / 2, .max - max(height, 0)) : 0
     return ScreenLimits.page(
       height: height + extra, width: whole.options.width,

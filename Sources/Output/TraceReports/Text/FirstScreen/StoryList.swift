@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 import TraceWording
 
@@ -10,15 +11,17 @@ struct StoryList {
   private static let widthBesideCallers = 40
 
   let rows: EventRows
-  let symbols: TraceSymbols
+  let context: ReportContext
   /// Whether the steps are chapters, which have no times, and in which a count stands below the other sentences.
   var hasChapters = false
   /// Whether the reader is an implementer, although the run may not declare its kind.
   var isOfTest = false
 
+  private var symbols: TraceSymbols { context.symbols }
+
   func write(_ steps: [RunStory.Step], to page: inout TextPage) {
     // An operator looks a line up by its time, and an implementer by its number.
-    let isForOperator = !hasChapters && !isOfTest && symbols.run.kind != .test
+    let isForOperator = !hasChapters && !isOfTest && context.recording.kind != .test
     let showsTimes = isForOperator && steps.contains { $0.line?.time != nil }
     let timeWidth = showsTimes ? ClockWords.timeWidth + 2 : 0
     let widths = steps.compactMap(\.line).map { timeWidth + rows.place($0).text.count + 4 }
@@ -43,7 +46,7 @@ struct StoryList {
       page.row(
         [mark(of: step), clock, rows.place(line)], column: column, [sentence], tail: tail,
         tailColumn: callerColumn)
-      if let text = symbols.quotation(ofLine: line) {
+      if let text = context.quotation(ofLine: line) {
         let indent = indent(forWidth: text.count, below: column, on: page)
         page.paragraph(text, .remark, indent: indent, hanging: indent + 1)
       }

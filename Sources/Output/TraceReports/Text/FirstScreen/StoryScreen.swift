@@ -16,7 +16,7 @@ struct StoryScreen {
 
   private var isViolation: Bool { frame.diagnosis.story != nil || frame.report.suspicion != nil }
   private var list: StoryList {
-    StoryList(rows: frame.rows, symbols: frame.context.symbols, isOfTest: isShort)
+    StoryList(rows: frame.rows, context: frame.context, isOfTest: isShort)
   }
 
   var page: TextPage {
@@ -54,7 +54,7 @@ struct StoryScreen {
     let lines = [failures, recovery, steps(of: story, limits)]
     let conclusion = conclusion(of: story, limits)
     guard !isViolation else {
-      let needsRepair = frame.context.symbols.run.kind != .test && frame.report.verdict == .violates
+      let needsRepair = frame.context.recording.kind != .test && frame.report.verdict == .violates
       return lines + [conclusion] + (needsRepair ? [frame.repair(limits)] : [])
     }
     // The leaders are the story of a run in which no step is to blame.

@@ -11,7 +11,7 @@ struct WarningList {
   /// Whether each warning has its name in brackets.
   var showsNames = true
 
-  private var isTest: Bool { words.sentences.symbols.run.kind == .test }
+  private var isTest: Bool { words.recording.kind == .test }
 
   /// The findings that `write` shows.
   func shownFacts(of warnings: [ClusterWarning]) -> [any Fact] {
@@ -27,7 +27,7 @@ struct WarningList {
       let isNamed =
         namesGroups && !words.sentences.symbols.isUnnamed(warning.group) && warning.kind != .testFailed
       let more = others > 0 ? " and \(Numerals.grouped(others)) more" : ""
-      let lifetimes = words.sentences.symbols.run.lifetimes
+      let lifetimes = words.recording.lifetimes
       let former = lifetimes.isReplaced(warning.group) ? lifetimes.number(of: warning.group) : nil
       let group =
         isNamed
@@ -43,10 +43,10 @@ struct WarningList {
           position: finding.mainLine, text: [TextSpan(words.sentence(finding))] + furtherLines(finding))
       }
       rows.write(
-        findings, maximum: warning.missingStep?.rank == 0 ? .max : limits.findingLines, date: &date, to: &page
+        findings, maximum: warning.stallRank == 0 ? .max : limits.findingLines, date: &date, to: &page
       )
       if let step = warning.missingStep {
-        guard step.rank == 0 || i < limits.explainedWarnings else { continue }
+        guard warning.stallRank == 0 || i < limits.explainedWarnings else { continue }
         page.paragraph("Rule: \(step.rule).", indent: 2)
         page.flow([TextSpan("To fix it:", .heading), TextSpan(step.hint)], indent: 2)
         continue
@@ -75,11 +75,11 @@ struct WarningList {
     guard limits.groups != .max else { return warnings }
     var seen: Set<WarningKind> = []
     let current = warnings.filter {
-      $0.kind.category == .guaranteesSuspended || !words.sentences.symbols.run.lifetimes.isReplaced($0.group)
+      $0.kind.category == .guaranteesSuspended || !words.recording.lifetimes.isReplaced($0.group)
     }
     // The first missing step is in the headline.
     return current.filter { seen.insert($0.kind).inserted || $0.kind == .testFailed }.enumerated()
-      .filter { $0.offset < limits.warnings || $0.element.missingStep?.rank == 0 }.map(\.element)
+      .filter { $0.offset < limits.warnings || $0.element.stallRank == 0 }.map(\.element)
   }
 
   /// References to a finding's other lines, with `--details` or if the finding needs all of its lines.

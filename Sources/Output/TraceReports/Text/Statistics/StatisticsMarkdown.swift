@@ -17,7 +17,7 @@ package struct StatisticsMarkdown {
   }
 
   package var text: String {
-    var lines = words.sentences.symbols.hasGuesses ? ["**\(InputAccount.guessNotice)**", ""] : []
+    var lines = words.recording.hasGuesses ? ["**\(InputAccount.guessNotice)**", ""] : []
     if let account { lines += ["**\(account.state.word)** \(MarkdownText.escaped(account.paragraph))", ""] }
     if let safety {
       let word = safety.replacesState ? "**\(Phase.State?.none.word)** " : ""

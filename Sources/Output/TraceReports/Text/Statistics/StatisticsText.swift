@@ -28,7 +28,7 @@ package struct StatisticsText {
     let groups = report.groups.mostEventful(options.isDetailed ? .max : Self.groupMaximum)
     let footer = footer(besides: groups)
     var page = TextPage(width: options.width)
-    if context.symbols.hasGuesses { page.paragraph(InputAccount.guessNotice, .undecided) }
+    if context.recording.hasGuesses { page.paragraph(InputAccount.guessNotice, .undecided) }
     if let account {
       page.state(of: account)
       page.blank()

@@ -93,7 +93,7 @@ struct CoverageSentences: ParagraphPart {
     let logs = group.logs
     return group.history.servers.filter { server in
       guard server.files.isEmpty, !symbols.isDoubtful(server.id) else { return false }
-      let hasLeft = server.state == .removed || symbols.run.lifetimes.formerServers.contains(server.id)
+      let hasLeft = server.state == .removed || group.formerServers.contains(server.id)
       return !hasLeft && !logs.contains { $0.subject == .server(server.id) }
     }.map(\.id)
   }

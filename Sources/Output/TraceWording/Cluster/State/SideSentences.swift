@@ -27,7 +27,7 @@ struct SideSentences: ParagraphPart {
   ///
   ///     The earlier cluster (n2 and n3) last elected n2 in term 3. The new one (n1) last elected n1 in term 4.
   var halvesOfSplit: [ClaimedSentence]? {
-    guard let lifetime = symbols.run.lifetimes.beginning(of: group.group) else { return nil }
+    guard let lifetime = group.beginning else { return nil }
     guard let split = lifetime.split, split.isOngoing else { return nil }
     guard let earlier = course.groups.first(where: { $0.group == lifetime.predecessor }) else { return nil }
     return [
@@ -49,13 +49,12 @@ struct SideSentences: ParagraphPart {
 
   /// Names the servers that a recovery left out, unless a line shows that they have stopped.
   var formerMembers: String? {
-    let lifetimes = symbols.run.lifetimes
-    guard let lifetime = lifetimes.beginning(of: group.group), lifetime.split == nil else { return nil }
+    guard let lifetime = group.beginning, lifetime.split == nil else { return nil }
     guard let earlier = course.groups.first(where: { $0.group == lifetime.predecessor }) else { return nil }
     // A machine that has joined the recovered cluster under a new ID goes on in the same file.
     let files = group.history.servers.flatMap(\.files)
     let running = earlier.history.servers.filter { server in
-      guard lifetimes.formerServers.contains(server.id) else { return false }
+      guard group.formerServers.contains(server.id) else { return false }
       let hasLeft = !server.files.isEmpty && !server.files.contains(where: files.contains)
       let hasStopped = server.processes.last?.end != nil || server.state == .down
       return hasLeft && !hasStopped

@@ -76,9 +76,14 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
       }
     }
     if case .entriesAppended(let batch) = event.kind {
-      evaluate(batch, event, known, replacing: context.state.log.change.replaced, &findings)
+      evaluate(batch.entries, event, known, replacing: context.state.log.change.replaced, &findings)
       let rewritesCommitted = (batch.entries.first?.index).mayBeAtMost(known.index)
       if rewritesCommitted, context.state.log.change.mayReplaceForgotten { findings.cannotCompare(at: event) }
+    } else if let old = context.state.log.change.replaced, let listed = event.observedLog,
+      event.isState(in: context.dialect)
+    {
+      let appended = listed.entries.filter { $0.index >= old.entry.index }
+      evaluate(appended, event, known, replacing: old, &findings)
     }
     guard let last = event.observation.lastHeldIndex else { return }
     findings.tested()
@@ -87,11 +92,11 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
 
   /// An entry at a committed index has overwritten one if it differs from it, or has a higher term than any committed entry.
   private func evaluate(
-    _ batch: EntryBatch, _ event: TraceEvent, _ known: Committed, replacing old: HeldEntry?,
+    _ entries: some Sequence<LogEntry>, _ event: TraceEvent, _ known: Committed, replacing old: HeldEntry?,
     _ findings: inout Findings
   ) {
     if let old, old.entry.index <= known.index,
-      let new = batch.entries.first(where: { $0.index == old.entry.index })
+      let new = entries.first(where: { $0.index == old.entry.index })
     {
       findings.tested()
       return findings.violate(
@@ -99,7 +104,7 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
         witnesses: [old.witness, known.witness, event.witness(.appended(new))].compactMap(\.self))
     }
     guard let latest = known.latestTerm else { return }
-    for entry in batch.entries where entry.index <= known.index {
+    for entry in entries where entry.index <= known.index {
       guard let term = entry.term.value else { continue }
       findings.tested()
       guard term > latest else { continue }

@@ -34,7 +34,7 @@ struct ElectionSafetyProperty: FactProperty {
         own.count(where: { names.symbols.isNamedByGuess($0.server) }) == 1,
         own.contains(where: { !names.symbols.isNamedByFile($0.server) })
       {
-        findings.doubt(violation(all), need: ServerNames.clusterNeed)
+        findings.doubt(violation(all), needing: .oneCluster)
         continue
       }
       names.nameless.identify(leaders: all.map(\.server), names.symbols)

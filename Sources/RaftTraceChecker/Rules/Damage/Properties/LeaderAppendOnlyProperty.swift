@@ -141,7 +141,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
   ) -> Finding {
     Finding(
       property: .leaderAppendOnly, group: event.group,
-      clash: .leaderShortensLog(event.server, term, from: index),
+      clash: .step(.removesAsLeader(index), by: event.server, in: term),
       witnesses: ([context.state.after.office?.witness] + proof).compactMap(\.self),
       firstUnexplained: event.position)
   }

@@ -99,7 +99,7 @@ struct LeaderCompletenessProperty: FactProperty {
       let empty = ElectedLog(end: LogEnd(LogPosition.zero), isExact: false, indexProof: [], termProof: [])
       findings.doubt(
         violation(by: leader, of: branch.term, with: empty, lacking: committed, tree),
-        need: "the log with which that leader began, in a `start` event")
+        needing: .startingLog)
     }
     guard let highest = earlier.map(\.index).max() else { return }
     let hasTerm = earlier.contains { $0.term != nil }

@@ -26,7 +26,6 @@ package struct LinearizabilityProperty: FactProperty {
     case hasUnseenWriter
   }
 
-  private static let writerNeed = "the write of every value that is read"
   /// The most operations that a report lists.
   private static let witnessMaximum = 12
   /// The total size of the candidates that are tried to make the proof of a report short.
@@ -58,7 +57,7 @@ package struct LinearizabilityProperty: FactProperty {
         findings.tested(register.factCount)
         findings.violate(Self.violation(proof, of: partition, symbols))
       case .hasUnseenWriter:
-        findings.lacks(Self.writerNeed)
+        findings.lacks(Needs.everyOperation.evidence)
         if showsEveryWriter { Self.judgeForeignValues(in: partition, symbols, &findings) }
       case .gaveUp:
         let key = partition.key.map { "key \(ReadingError.quote(symbols[$0]))" } ?? "the register"
@@ -96,7 +95,7 @@ package struct LinearizabilityProperty: FactProperty {
     let violation = Finding(
       property: .linearizability, group: partition.group, clash: .readOfUnwrittenValue, witnesses: [line])
     // A write from before the trace may still have been in a log.
-    findings.doubt(violation, need: writerNeed)
+    findings.doubt(violation, needing: .everyOperation)
   }
 
   /// Searches the whole register.

@@ -21,9 +21,10 @@ struct LogWellFormedProperty: FactProperty {
   private var hasEnteredTerm = SlotArray<Bool>(false)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
+    if context.dialect.mayBeNewServer(event) { hasEnteredTerm[context.slot] = false }
+    if event.observation.currentTerm.value.isKnownAbove(.zero) { hasEnteredTerm[context.slot] = true }
     if let lastLogTerm = event.observation.lastLogTerm.value, let term = event.observation.currentTerm.value {
       findings.tested()
-      if term > .zero { hasEnteredTerm[context.slot] = true }
       if lastLogTerm > term, lastLogTerm > Term(1) || hasEnteredTerm[context.slot] {
         violateAhead(lastLogTerm, term, event.witness(.inTerm(term)), event, &findings)
       }

@@ -55,8 +55,9 @@ struct RecordedFormTests {
   ) throws {
     let run = SketchedRun(fault.sketch, as: form)
     let suspicion = try #require(run.check().report.suspicion)
-    #expect(suspicion.faulty.fault.rule == fault.rule)
-    let deciding = try #require(suspicion.deciding)
+    #expect(suspicion.recorded?.fault.rule == fault.rule)
+    let deciding = suspicion.needs
+    #expect(Needs.declarable.isSuperset(of: deciding))
     let proven = try run.check(
       isComplete: !deciding.isDisjoint(with: .completeness), isOrdered: deciding.contains(.order),
       voters: deciding.contains(.voters) ? "a,b,c" : nil)

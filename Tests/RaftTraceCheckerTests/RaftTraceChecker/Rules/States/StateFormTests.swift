@@ -17,13 +17,7 @@ struct StateFormTests {
   private static let contest =
     "b 2 candidate b 2 2 [11]; c 2 candidate c 2 2 [11]; a 2 follower b 2 2 [11]; b 2 leader b 2 2 [11]"
 
-  private static let mutants = [
-    "commit-regress", "commit-no-quorum", "commit-old-term", "vote-twice", "vote-any-log",
-    "stepdown-clears-vote",
-    "count-refusals", "no-prev-term-check", "truncate-always", "forget-vote-on-restart",
-    "forget-term-on-restart",
-    "lose-log-on-restart",
-  ]
+  private static let mutants = MutationCatalogue.all.map { $0.name }
 
   /// The answer to the print under `--every-step`, which each other form and each conversion must get too.
   private func commonAnswer(to run: StateForms, _ name: String = "") throws -> StateForms.Answer {
@@ -81,20 +75,122 @@ struct StateFormTests {
     #expect(answer.verdict == .violates && [17, 19].contains(answer.markedLine), "\(answer)")
   }
 
-  @Test(arguments: TestScale.seeds(quick: 2, full: 4))
-  func `A correct run conforms`(seed: UInt64) throws {
-    var options = ModelOptions()
-    options.hasPreVote = seed.isMultiple(of: 2)
-    let run = StateForms(of: RaftModel(rules: Raft(options: options), serverCount: 3), seed: seed)
+  @Test(arguments: [
+    ("a 1 follower a 2 2 [11]; a 1 candidate a 2 2 [11]; a 1 leader a 2 2 [11]", "candidateRaisesTerm", 14),
+    ("a 1 follower a 2 2 [11]; a 1 leader a 2 2 [11]", "leaderWasCandidate", 14),
+    ("c 1 follower a 2 1 [11]", "ApplyInOrder", 13),
+    (
+      "c 2 candidate c 2 2 [11]; b 2 candidate b 2 2 [11]; b 3 candidate b 2 2 [11]; c 3 candidate b 2 2 [11]",
+      "CampaignWellFormed", 16
+    ),
+  ])
+  func `A wrong step has one name`(ending: String, name: String, line: Int) throws {
+    let answer = try commonAnswer(to: StateForms("\(Self.beginning); \(ending)"))
+    #expect(answer.verdict == .violates && answer.name == name && answer.markedLine == line, "\(answer)")
+  }
+
+  /// The missing state of c is `c 2 follower b`, after which it asks for pre-votes.
+  @Test(arguments: StateForms.Form.allCases)
+  func `A candidate with a vote for another may follow a missing state`(form: StateForms.Form) throws {
+    let run = StateForms(
+      "\(Self.beginning); b 2 candidate b 2 2 [11]; b 2 leader b 2 2 [11]; c 2 candidate b 2 2 [11]")
+    #expect(try run.answer(as: form, declaringEveryStep: false).verdict == .conforms)
+  }
+
+  @Test func `An overwritten commit is named after the leader that lacks it`() throws {
+    let run = StateForms(
+      """
+      \(Self.beginning); a 1 leader a 3 2 [111]; b 2 candidate b 2 2 [11]; c 2 follower b 2 2 [11]
+      b 2 leader b 2 2 [112]; a 2 follower - 3 2 [112]
+      """)
+    let answer = try commonAnswer(to: run)
+    #expect(answer.name == "LeaderCompleteness" && answer.markedLine == 13, "\(answer)")
+    for form in StateForms.Form.allCases {
+      #expect(try run.answer(as: form, declaringEveryStep: false).name == answer.name, "\(form)")
+    }
+  }
+
+  /// Entry 3 is committed in term 3, and not by the term to which c falls back.
+  @Test(arguments: StateForms.Form.allCases, [false, true])
+  func `A falling term proves no lost entry`(form: StateForms.Form, declaresEveryStep: Bool) throws {
+    let run = StateForms(
+      """
+      \(Self.beginning); a 1 leader a 2 2 [111]; b 2 candidate b 2 2 [11]; c 2 follower b 2 2 [11]
+      b 2 leader b 2 2 [11]; a 2 follower - 2 2 [111]; a 3 candidate a 2 2 [111]; c 3 follower a 2 2 [11]
+      a 3 leader a 2 2 [1113]; c 3 follower a 2 2 [1113]; a 3 leader a 4 2 [1113]; c 3 follower a 3 2 [1113]
+      c 1 follower a 3 2 [1113]
+      """)
+    let answer = try run.answer(as: form, declaringEveryStep: declaresEveryStep)
+    #expect(!answer.properties.contains("LeaderCompleteness"), "\(answer)")
+  }
+
+  @Test func `A snapshot may replace the last entry by one of another term`() throws {
+    let run = StateForms(
+      """
+      \(Self.beginning); a 1 leader a 2 2 [111]; b 2 candidate b 2 2 [11]; c 2 follower b 2 2 [11]
+      b 2 leader b 2 2 [112]; c 2 follower b 2 2 [112]; b 2 leader b 3 3 [112]; a 2 follower - 2 2 [111]
+      a 2 follower - 3 3 112[]
+      """)
     #expect(try commonAnswer(to: run).verdict == .conforms)
+  }
+
+  // MARK: - Simulated runs
+
+  private func correctRun(seed: UInt64, mayHavePreVotes: Bool = true) -> StateForms {
+    var options = ModelOptions()
+    options.hasPreVote = mayHavePreVotes && seed.isMultiple(of: 2)
+    options.hasSnapshots = seed > 2
+    return StateForms(of: RaftModel(rules: Raft(options: options), serverCount: 3), seed: seed)
+  }
+
+  private func runs(ofMutant name: String) throws -> [(run: StateForms, seed: UInt64)] {
+    let mutant = try #require(MutationCatalogue.named(name))
+    let model = RaftModel(rules: mutant.init(), serverCount: max(3, mutant.description.serverCount))
+    return TestScale.seeds(full: 1).map { (StateForms(of: model, seed: $0), $0) }
+  }
+
+  @Test(arguments: TestScale.seeds(quick: 2, full: 8))
+  func `A correct run conforms`(seed: UInt64) throws {
+    let run = correctRun(seed: seed)
+    #expect(try commonAnswer(to: run).verdict == .conforms)
+    for form in [StateForms.Form.printed, .whole] {
+      #expect(
+        try run.sampled(seed: seed).answer(as: form, declaringEveryStep: false).verdict != .violates,
+        "\(form)")
+    }
+  }
+
+  /// A line that changes a role must not call a pre-candidate a candidate.
+  @Test(arguments: TestScale.seeds(full: 4), StateForms.Addition.allCases)
+  func `A true line accuses no correct run`(seed: UInt64, addition: StateForms.Addition) throws {
+    let run = correctRun(seed: seed, mayHavePreVotes: !addition.namesRoles)
+    #expect(try run.answer(with: addition, declaringEveryStep: true).verdict == .conforms)
   }
 
   @Test(arguments: TestScale.sample(mutants, quick: 2))
   func `A mutant gets one answer`(name: String) throws {
-    let mutant = try #require(MutationCatalogue.named(name))
-    for seed in TestScale.seeds(full: 2) {
-      let run = StateForms(of: RaftModel(rules: mutant.init(), serverCount: 3), seed: seed)
+    for (run, seed) in try runs(ofMutant: name) {
       _ = try commonAnswer(to: run, "\(name), seed \(seed)")
+    }
+  }
+
+  @Test(arguments: TestScale.sample(mutants, quick: 2))
+  func `More knowledge loses no violation`(name: String) throws {
+    for (run, seed) in try runs(ofMutant: name) {
+      func violates(_ run: StateForms, as form: StateForms.Form, isDeclared: Bool) throws -> Bool {
+        try run.answer(as: form, declaringEveryStep: isDeclared).verdict == .violates
+      }
+      let isFound = try violates(run, as: .whole, isDeclared: true)
+      for form in StateForms.Form.allCases where !isFound {
+        #expect(try !violates(run, as: form, isDeclared: false), "\(name), seed \(seed), as \(form)")
+      }
+      if try violates(run.sampled(seed: seed), as: .printed, isDeclared: false) {
+        #expect(try violates(run, as: .printed, isDeclared: false), "\(name), seed \(seed), with all states")
+      }
+      for addition in run.additions where isFound {
+        let answer = try run.answer(with: addition, declaringEveryStep: true)
+        #expect(answer.verdict == .violates, "\(name), seed \(seed), with \(addition)")
+      }
     }
   }
 }

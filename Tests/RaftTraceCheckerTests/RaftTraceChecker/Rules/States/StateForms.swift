@@ -1,6 +1,7 @@
 import RaftExploration
 import RaftModel
 import RaftTraceChecker
+import RaftTraceTestSupport
 import TraceFormat
 
 /// The states of a run in three forms, which agree line by line.
@@ -13,6 +14,21 @@ struct StateForms {
     case changes
   }
 
+  /// True knowledge that a native trace may have beyond its states.
+  enum Addition: CaseIterable {
+    /// Each state is written twice.
+    case repetitions
+    /// A crash precedes each restart.
+    case crashes
+    /// The line of a state with a new role says that the role has changed.
+    case roleChanges
+    /// Each change of role, vote and commit has a line of its own, before or after the state that shows it.
+    case earlierActions
+    case laterActions
+
+    var namesRoles: Bool { self != .repetitions && self != .crashes }
+  }
+
   struct State {
     let server: String
     let term: Int
@@ -20,36 +36,44 @@ struct StateForms {
     let vote: String?
     let commit: Int
     let applied: Int
-    /// The terms of the entries.
+    /// The terms of the entries after the snapshot.
     let log: [Int]
     let isStart: Bool
+    var snapshotIndex = 0
+    var snapshotTerm = 0
   }
 
   /// What must not depend on the form.
   struct Answer: Equatable {
     let verdict: Verdict
-    /// The property of the first violation, and the rule of the first wrong or suspected step.
-    let property: String?
+    /// The name after VIOLATES.
+    let name: String?
+    let properties: Set<String>
+    /// The rule of the first wrong or suspected step.
     let rule: String?
     let markedLine: Int?
   }
 
   private static let table = FormatTable()
 
-  private let states: [State]
+  private var states: [State]
 
   /// Each record is a server, its term, role, vote, commit index, applied index and log, and perhaps `restart`.
+  ///
+  /// The entries before the bracket of a log are in a snapshot.
   init(_ records: String) {
     states = records.split { $0 == ";" || $0.isNewline }.map { record in
       let parts = record.split(separator: " ").map(String.init)
+      let compacted = parts[6].prefix { $0 != "[" }.compactMap(\.wholeNumberValue)
+      let listed = parts[6].drop { $0 != "[" }.compactMap(\.wholeNumberValue)
       return State(
         server: parts[0], term: Int(parts[1]) ?? 0, role: parts[2], vote: parts[3] == "-" ? nil : parts[3],
-        commit: Int(parts[4]) ?? 0, applied: Int(parts[5]) ?? 0, log: parts[6].compactMap(\.wholeNumberValue),
-        isStart: parts.count > 7)
+        commit: Int(parts[4]) ?? 0, applied: Int(parts[5]) ?? 0, log: listed,
+        isStart: parts.count > 7, snapshotIndex: compacted.count, snapshotTerm: compacted.last ?? 0)
     }
   }
 
-  /// A simulated run of a model without snapshots, with frequent elections and restarts.
+  /// A simulated run of a model, with frequent elections and restarts.
   init(of model: RaftModel, seed: UInt64) {
     var options = SimulationOptions()
     options.seed = seed
@@ -65,23 +89,57 @@ struct StateForms {
     self.states = states
   }
 
+  /// Those after which some step still has a state alone; otherwise the trace would record only changes of role.
+  var additions: [Addition] {
+    var latest: [String: State] = [:]
+    let hasOtherStep = states.contains { state in
+      guard let earlier = latest.updateValue(state, forKey: state.server), !state.isStart else {
+        return false
+      }
+      let changes = state.term != earlier.term || state.log != earlier.log || state.commit != earlier.commit
+      return changes && state.role == earlier.role && state.role != "candidate"
+    }
+    return Addition.allCases.filter { $0 != .roleChanges || hasOtherStep }
+  }
+
+  /// The run as a program shows it that prints each restart, and about every third of its other states.
+  func sampled(seed: UInt64) -> StateForms {
+    var random = SeededRandom(seed: seed)
+    var sample = self
+    sample.states = states.filter { $0.isStart || random.isOnce(in: 3) }
+    return sample
+  }
+
   /// - Parameter isConverted: whether to check what `convert` writes with the same options.
   func answer(as form: Form, declaringEveryStep: Bool, isConverted: Bool = false) throws -> Answer {
+    try Self.answer(to: lines(as: form), declaringEveryStep: declaringEveryStep, isConverted: isConverted)
+  }
+
+  /// The answer to the native trace with whole logs, and with more knowledge.
+  func answer(with addition: Addition, declaringEveryStep: Bool) throws -> Answer {
+    var latest: [String: State] = [:]
+    let lines = states.flatMap { $0.lines(with: addition, after: latest.updateValue($0, forKey: $0.server)) }
+    return try Self.answer(to: lines, declaringEveryStep: declaringEveryStep, isConverted: false)
+  }
+
+  private static func answer(to lines: [String], declaringEveryStep: Bool, isConverted: Bool) throws -> Answer
+  {
     var reading = ReadingOptions(table: Self.table)
     reading.assumesWholeLogs = declaringEveryStep
     reading.declaresEveryStep = declaringEveryStep
-    var source = ByteSource(bytes: Array(lines(as: form).map { $0 + "\n" }.joined().utf8), name: "run.jsonl")
+    var source = ByteSource(bytes: Array(lines.map { $0 + "\n" }.joined().utf8), name: "run.jsonl")
     if isConverted {
       source = try Self.converted(source, reading)
       reading = ReadingOptions(table: Self.table)
     }
     let result = try TraceChecker.check(sources: [source], options: CheckOptions(reading: reading))
     if let error = result.readErrors.first { throw error }
-    let step = result.report.conformance?.refutations.first ?? result.report.suspicion?.faulty.refutation
+    let step = result.report.conformance?.refutations.first ?? result.report.suspicion
     let marked =
       result.diagnosis.story?.told.steps.first { $0.part == .wrongStep }?.position ?? step?.position
     return Answer(
-      verdict: result.verdict, property: result.report.violations.first?.name,
+      verdict: result.verdict, name: result.diagnosis.story.map(result.report.name),
+      properties: Set(result.report.violations.map(\.name)),
       rule: step?.nearMisses.first?.rule.name, markedLine: marked.map { Int($0.line) })
   }
 
@@ -98,12 +156,14 @@ struct StateForms {
   }
 
   private func lines(as form: Form) -> [String] {
-    var logs: [String: [Int]] = [:]
+    var latest: [String: State] = [:]
     return states.map { state in
-      let earlier = logs.updateValue(state.log, forKey: state.server)
+      let earlier = latest.updateValue(state, forKey: state.server)
       if form == .printed { return state.printed }
       guard form == .changes, !state.isStart, let earlier else { return state.whole }
-      return state.change(from: earlier)
+      let keepsSnapshot =
+        (earlier.snapshotIndex, earlier.snapshotTerm) == (state.snapshotIndex, state.snapshotTerm)
+      return keepsSnapshot ? state.change(from: earlier.log) : state.whole
     }
   }
 }
@@ -118,33 +178,69 @@ extension StateForms.State {
       vote: state.votedFor.map { "n\($0.rawValue + 1)" }, commit: Int(state.commitIndex.rawValue),
       applied: Int(min(state.lastApplied, state.commitIndex).rawValue),
       log: entries.map { Int($0.term.rawValue) },
-      isStart: isStart)
+      isStart: isStart, snapshotIndex: Int(state.log.snapshot.position.index.rawValue),
+      snapshotTerm: Int(state.log.snapshot.position.term.rawValue))
   }
 
   private var quotedVote: String { vote.map { "\"\($0)\"" } ?? "null" }
 
   fileprivate var printed: String {
     #"{"node":"\#(server)","event":"\#(isStart ? "restart" : "step")","term":\#(term),"role":"\#(role)","#
-      + #""vote":\#(quotedVote),"commit":\#(commit),"applied":\#(applied),"log":\#(entries(after: 0))}"#
+      + #""vote":\#(quotedVote),"commit":\#(commit),"applied":\#(applied),"#
+      + #""snapshotIndex":\#(snapshotIndex),\#(wholeLog)}"#
   }
 
-  fileprivate var whole: String {
-    native(isStart ? #""start""# : #""observed""#, log: #""log":\#(entries(after: 0))"#)
+  private var wholeLog: String { #""snapshotTerm":\#(snapshotTerm),"log":\#(entries(after: 0))"# }
+
+  fileprivate var whole: String { native(isStart ? #""start""# : #""observed""#, log: wholeLog) }
+
+  fileprivate func lines(with addition: StateForms.Addition, after earlier: Self?) -> [String] {
+    switch addition {
+    case .repetitions: return [whole, native(#""observed""#, log: wholeLog)]
+    case .crashes:
+      return isStart && earlier != nil ? [#"{"server":"\#(server)","event":"crash"}"#, whole] : [whole]
+    case .roleChanges:
+      guard let earlier, !isStart, changesRole(after: earlier) else { return [whole] }
+      return [native(#""roleChanged","role":"\#(role)""#, log: wholeLog)]
+    case .earlierActions: return actions(after: earlier) + [whole]
+    case .laterActions: return [whole] + actions(after: earlier)
+    }
+  }
+
+  private func changesRole(after earlier: Self) -> Bool {
+    let campaignsAgain = role == "candidate" && vote == server && term > earlier.term
+    return role != earlier.role || campaignsAgain
+  }
+
+  private func actions(after earlier: Self?) -> [String] {
+    guard let earlier, !isStart else { return [] }
+    var events: [String] = []
+    if changesRole(after: earlier) { events.append(#""roleChanged","role":"\#(role)""#) }
+    if let vote, vote != server, vote != earlier.vote {
+      events.append(#""voteGranted","candidate":"\#(vote)","term":\#(term)"#)
+    }
+    if commit > earlier.commit { events.append(#""committed","index":\#(commit)"#) }
+    return events.map { #"{"server":"\#(server)","event":\#($0),"after":{"currentTerm":\#(term)}}"# }
   }
 
   fileprivate func change(from earlier: [Int]) -> String {
-    let end = #""lastLogIndex":\#(log.count),"lastLogTerm":\#(log.last ?? 0)"#
+    let end = #""lastLogIndex":\#(snapshotIndex + log.count),"lastLogTerm":\#(log.last ?? snapshotTerm)"#
     let kept = zip(earlier, log).prefix { $0 == $1 }.count
     if kept < log.count { return native(#""entriesAppended","entries":\#(entries(after: kept))"#, log: end) }
-    return native(kept < earlier.count ? #""logTruncated","index":\#(kept + 1)"# : #""observed""#, log: end)
+    guard kept < earlier.count else { return native(#""observed""#, log: end) }
+    return native(#""logTruncated","index":\#(snapshotIndex + kept + 1)"#, log: end)
   }
 
   private func native(_ event: String, log: String) -> String {
     #"{"server":"\#(server)","event":\#(event),"after":{"currentTerm":\#(term),"role":"\#(role)","#
-      + #""votedFor":\#(quotedVote),"commitIndex":\#(commit),"lastApplied":\#(applied),"snapshotIndex":0,\#(log)}}"#
+      + #""votedFor":\#(quotedVote),"commitIndex":\#(commit),"lastApplied":\#(applied),"#
+      + #""snapshotIndex":\#(snapshotIndex),\#(log)}}"#
   }
 
   private func entries(after count: Int) -> String {
-    "[\(log.indices.dropFirst(count).map { #"{"index":\#($0 + 1),"term":\#(log[$0])}"# }.joined(separator: ","))]"
+    let listed = log.indices.dropFirst(count).map {
+      #"{"index":\#(snapshotIndex + $0 + 1),"term":\#(log[$0])}"#
+    }
+    return "[\(listed.joined(separator: ","))]"
   }
 }

@@ -40,13 +40,14 @@ struct OneStateTests {
         shown.follow(line.event, dialect: line.dialect, symbols: trace.symbols)
         // The rules expect the effect of a message at once, and a picture waits for the line that shows it.
         // A process that ends may or may not have handled its last message.
-        guard line.event.kind.name != .messageReceived, !shown.isStopped, let term = carried.implied.term
+        guard line.event.kind.name != .messageReceived, !shown.isStopped,
+          let term = replay.implied(in: 0).term
         else { continue }
-        states.append(carried.implied)
+        states.append(replay.implied(in: 0))
         let place: Comment = "\(paths[line.input]):\(line.event.position.line)"
         #expect(shown.term.agrees(with: .exactly(term)), place)
-        #expect(shown.role.agrees(with: Observed(carried.implied.role)), place)
-        #expect(shown.votedFor.agrees(with: carried.implied.vote), place)
+        #expect(shown.role.agrees(with: Observed(replay.implied(in: 0).role)), place)
+        #expect(shown.votedFor.agrees(with: replay.implied(in: 0).vote), place)
       }
     }
     return states

@@ -116,6 +116,7 @@ struct FizzBeeReading {
   private(set) var errors: [ReadingError] = []
   private(set) var dialect = SourceDialect()
   private(set) var tally = ReadingTally()
+  private(set) var behaviors: [GroupID: CheckedBehavior] = [:]
 
   init(_ bytes: [UInt8], name: String = "t", symbols: TraceSymbols = TraceSymbols()) {
     self.symbols = symbols
@@ -131,6 +132,7 @@ struct FizzBeeReading {
     }
     dialect = reader.dialect
     tally = reader.tally
+    behaviors = reader.behaviors
   }
 
   init(_ text: String, symbols: TraceSymbols = TraceSymbols()) {

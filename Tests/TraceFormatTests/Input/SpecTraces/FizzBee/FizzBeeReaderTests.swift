@@ -52,7 +52,7 @@ struct FizzBeeReaderTests {
   func actions() throws {
     let json = Self.election.json.replacing(
       #""Labels":null,"Messages":["#, with: #""Labels":["Vote.call"],"Messages":["#)
-    let states = try #require(FizzBeeReading(json).symbols.run.behaviors.values.first).states
+    let states = try #require(FizzBeeReading(json).behaviors.values.first).states
     #expect(states.map(\.number) == [1, 4, 6, 7, 9, 10])
     #expect(
       states.map(\.action?.name) == [
@@ -61,7 +61,7 @@ struct FizzBeeReaderTests {
       ])
     let console = Self.election.console.replacing("failed", with: "failed. Transition Invariant: Grows")
     #expect(
-      FizzBeeReading(console).symbols.run.behaviors.values.first?.failure
+      FizzBeeReading(console).behaviors.values.first?.failure
         == .init(.actionProperty, name: "Grows")
     )
   }

@@ -59,8 +59,8 @@ struct CheckerFileTests {
   private func read(_ text: String) throws -> CheckedBehavior {
     let reading = try StateFixtures.read(text)
     #expect(reading.errors == [])
-    #expect(reading.symbols.run.kind == .model)
-    return try #require(reading.symbols.run.behaviors[TraceSymbols.defaultGroup])
+    #expect(reading.kind == .model)
+    return try #require(reading.behaviors[TraceSymbols.defaultGroup])
   }
 
   @Test(
@@ -131,8 +131,9 @@ struct CheckerFileTests {
       "Error: Temporal property Live was violated.\n\(Self.states)Back to state 1: <Reset \(Self.place)>\n"
     let reading = try StateFixtures.read(text)
     var writer = NativeTraceWriter(symbols: reading.symbols, dialect: reading.dialect)
+    writer.write(items: [.note(.kind(.model, isDeclared: false))])
     writer.write(reading.events)
-    writer.writeRun()
+    writer.write(behaviors: reading.behaviors)
     let trace = String(decoding: writer.takeBytes(), as: UTF8.self)
     #expect(try read(trace) == read(text))
     let schema = try JSONSchema(try PackageFile.text("Documentation/trace-format.schema.json"))

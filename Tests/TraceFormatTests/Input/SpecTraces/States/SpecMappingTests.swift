@@ -135,7 +135,7 @@ struct SpecMappingTests {
     state.variables["history"] = .record(["hadNumMembershipChanges": .integer(0)])
     var changed = StateFixtures.state(terms: [2, 1])
     changed.variables["history"] = .record(["hadNumMembershipChanges": .integer(1)])
-    let behavior = try StateFixtures.interpret([state, changed]).symbols.run.behaviors.values.first
+    let behavior = try StateFixtures.interpret([state, changed]).behaviors.values.first
     #expect(behavior?.states.map { $0.servers[0].observation.configuration.isKnown } == [true, false])
     #expect(behavior?.unreadMembership != nil)
   }

@@ -34,7 +34,7 @@ struct SpecVariablesTests {
     let reading = try StateFixtures.interpret(states, mapping: mapping)
     return (
       Array(reading.lines.dropFirst(2)),
-      try #require(reading.symbols.run.behaviors[TraceSymbols.defaultGroup])
+      try #require(reading.behaviors[TraceSymbols.defaultGroup])
     )
   }
 
@@ -210,7 +210,7 @@ struct SpecVariablesTests {
     for term in 1...50 as ClosedRange<Int64> {
       try interpreter.append(StateFixtures.state(terms: [term]), to: &events)
     }
-    let behavior = try #require(symbols.run.behaviors[TraceSymbols.defaultGroup])
+    let behavior = try #require(interpreter.recorder.behaviors[TraceSymbols.defaultGroup])
     #expect(behavior.droppedStates >= 40)
     #expect(behavior.states.map(\.number) == Array(behavior.droppedStates + 1...50))
   }

@@ -86,12 +86,7 @@ struct StateComparisonTests {
   }
 
   private func behavior(_ text: String) throws -> CheckedBehavior {
-    let symbols = TraceSymbols()
-    var input = try TraceInput(
-      sources: [ByteSource(bytes: Array(text.utf8), name: "MC.out")], options: ReadingOptions(),
-      symbols: symbols)
-    input.forEachBatch { _, _ in }
-    return try #require(symbols.run.behaviors.values.first)
+    try #require(StateFixtures.read(text).behaviors.values.first)
   }
 
   private func expectDifferencesRebuild(_ states: [SpecState], _ syntax: StateSyntax) throws {

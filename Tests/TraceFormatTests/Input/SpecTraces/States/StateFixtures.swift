@@ -1,5 +1,6 @@
 import RaftTraceTestSupport
 
+@testable import SpecTraces
 @testable import TraceFormat
 
 /// States and readers for the tests of state sequences.
@@ -9,6 +10,8 @@ enum StateFixtures {
     var errors: [ReadingError] = []
     var tally = ReadingTally()
     var dialect = SourceDialect()
+    var kind: RunKind?
+    var behaviors: [GroupID: CheckedBehavior] = [:]
     let symbols: TraceSymbols
 
     /// Server, line and name of each event, with what tells it from others of its name.
@@ -37,7 +40,10 @@ enum StateFixtures {
     var input = try TraceInput(
       sources: [ByteSource(bytes: bytes, name: "spec")], format: format.flatMap { table[$0] }, table: table,
       symbols: symbols, continuesBehindBadLines: true)
-    while input.read(into: &result.events) != nil {}
+    while let batch = input.read(into: &result.events) {
+      for case .note(.kind(let kind, _)) in batch.items { result.kind = kind }
+      for case .note(.behavior(let behavior, let group)) in batch.items { result.behaviors[group] = behavior }
+    }
     result.errors = input.files[0].errors
     result.tally = input.files[0].tally
     result.dialect = input.dialect(of: 0)
@@ -79,6 +85,7 @@ enum StateFixtures {
       try interpreter.append(state, to: &reading.events)
     }
     reading.dialect = interpreter.dialect
+    reading.behaviors = interpreter.recorder.behaviors
     return reading
   }
 
@@ -90,7 +97,7 @@ enum StateFixtures {
   /// The events of the last step as a report tells it, which may follow the name of its action.
   static func toldStep(_ states: [SpecState]) throws -> [String] {
     var reading = try interpret(states)
-    reading.events = reading.symbols.run.behaviors.values.first?.states.last?.events ?? []
+    reading.events = reading.behaviors.values.first?.states.last?.events ?? []
     return reading.lines
   }
 

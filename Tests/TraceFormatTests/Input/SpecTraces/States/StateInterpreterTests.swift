@@ -161,7 +161,7 @@ struct StateInterpreterTests {
     let empty = F.state(terms: [1, 1], messages: .set([]))
     let plain = try F.interpret([empty, F.state(terms: [1, 1], messages: .set([Self.request]))])
     #expect(plain.lines.count == 2 && plain.dialect.showsMessages == false && plain.dialect.isComplete)
-    let kept = plain.symbols.run.behaviors[TraceSymbols.defaultGroup]?.states.last
+    let kept = plain.behaviors[TraceSymbols.defaultGroup]?.states.last
     #expect(kept?.events.map(\.kind.name) == [.messageSent])
     guard case .function(let pairs) = Self.request else {
       Issue.record("the request is not a record")
@@ -178,7 +178,7 @@ struct StateInterpreterTests {
       F.state(terms: [1, 1], messages: .set([Self.request])),
       F.state(terms: [1, 1], votes: ["Nil", "n1"], messages: .set([Self.request, Self.grant])),
     ])
-    let kept = reading.symbols.run.behaviors[TraceSymbols.defaultGroup]?.states.last
+    let kept = reading.behaviors[TraceSymbols.defaultGroup]?.states.last
     #expect(kept?.events.map(\.kind.name) == [.messageReceived, .voteGranted, .messageSent])
   }
 
@@ -311,7 +311,7 @@ struct StateInterpreterTests {
     state.variables["reconfigCount"] = .integer(0)
     var changed = F.state(terms: [2, 1])
     changed.variables["reconfigCount"] = .integer(1)
-    let behavior = try F.interpret([state, changed]).symbols.run.behaviors.values.first
+    let behavior = try F.interpret([state, changed]).behaviors.values.first
     #expect(behavior?.states.last?.servers[0].observation.configuration == .unknown)
     state.variables["config"] = .byServer([.set([.text("n1")]), .set([.text("n1"), .text("n2")])])
     let interpreted = try F.interpret([state])

@@ -20,7 +20,10 @@ struct StateRoundTripTests {
     #expect(reading.errors.isEmpty)
     #expect(reading.kinds == expected.kinds, "seed \(seed)")
     #expect(expected.kinds.count > 60)
-    #expect(reading.dialect == expected.dialect)
+    // The input adds the needs of the kind of run.
+    var dialect = expected.dialect
+    dialect.defaults = .ofModels
+    #expect(reading.dialect == dialect)
   }
 
   @Test("has true lines", arguments: TestScale.sample(StateSyntax.allCases))

@@ -135,7 +135,7 @@ struct TLCTextReaderTests {
       \(Self.state.replacing("n1 :> Nil", with: "n1 :> n1"))
 
       """
-    #expect(try read(text).symbols.run.behaviors.values.first?.states.last?.action?.name == "Restart")
+    #expect(try read(text).behaviors.values.first?.states.last?.action?.name == "Restart")
   }
 
   @Test("A text without its first states, or without some in the middle, is not complete")

@@ -25,7 +25,8 @@ private struct SmallTermStepsProperty: FactProperty {
     findings.tested()
     guard term.rawValue + 10 < earlier.term.rawValue else { return }
     findings.violate(
-      .termFell(event.server, from: earlier.term, to: term), at: event, witnesses: [earlier.witness, witness])
+      .step(.lowersTerm(from: earlier.term, to: term, inRestart: false), by: event.server, in: term),
+      at: event, witnesses: [earlier.witness, witness])
   }
 }
 
@@ -103,13 +104,19 @@ struct OwnPropertyTests {
   func copies() {
     var trace = TraceBuilder()
     for term: UInt64 in [50, 1, 20] { trace.term("n1", term) }
-    var original = EventChecker(symbols: trace.symbols, layers: [.facts], catalogue: [.smallTermSteps])
+    var original = TraceChecker(symbols: trace.symbols, layers: [.facts], catalogue: [.smallTermSteps])
     original.consider(trace.events[0], dialect: trace.dialect)
     var copy = original
     copy.consider(trace.events[1], dialect: trace.dialect)
     original.consider(trace.events[2], dialect: trace.dialect)
     let server = trace.id("n1")
-    #expect(copy.finish().violations.map(\.clash) == [.termFell(server, from: Term(50), to: Term(1))])
-    #expect(original.finish().violations.map(\.clash) == [.termFell(server, from: Term(50), to: Term(20))])
+    #expect(
+      copy.finish().violations.map(\.clash) == [
+        .step(.lowersTerm(from: Term(50), to: Term(1), inRestart: false), by: server, in: Term(1))
+      ])
+    #expect(
+      original.finish().violations.map(\.clash) == [
+        .step(.lowersTerm(from: Term(50), to: Term(20), inRestart: false), by: server, in: Term(20))
+      ])
   }
 }

@@ -8,13 +8,13 @@ import TraceRendering
 struct ReaderRemarkTests {
   @Test func `Text and JSON name the fields and the lines`() throws {
     let symbols = TraceSymbols()
-    var checker = EventChecker(symbols: symbols)
-    checker.doubts.skippedLeaderLines["run.csv"] = 3
+    var checker = TraceChecker(symbols: symbols)
+    checker.consider(items: [.note(.skippedLeader(file: "run.csv", line: 3))])
     let start = TraceEvent(
       group: TraceSymbols.defaultGroup, server: symbols.server("n1"),
       position: SourcePosition(file: symbols.file("run.csv"), line: 1), kind: .start)
     checker.consider(start, dialect: SourceDialect())
-    let report = checker.finish()
+    let report = checker.finishEvents()
     var tally = ReadingTally()
     tally.events = 1
     tally.namedFields = [NamedField(key: "node", meaning: "server")]

@@ -1,0 +1,37 @@
+/// What kind of fault a finding is, and how far its step can be blamed.
+extension Finding {
+  /// The refuted line, or the latest line of a violation whose lines are in one file.
+  package var lastLine: Witness {
+    isRefutation ? step : witnesses.reversed().max { $0.position < $1.position } ?? step
+  }
+
+  var isProven: Bool { needs.isEmpty }
+
+  /// Whether the lines only suggest what the server did.
+  package var isInferred: Bool { needs.contains(.inference) }
+
+  /// Whether the step may break no rule, and only show the damage of an earlier one.
+  package var mayFollowFault: Bool { isHarm || breaks(.committedNotTruncated, .commitWithinLog) }
+
+  /// Whether a correct action may take this step.
+  package var onlyShowsFault: Bool { mayFollowFault || !unreadVariables.isEmpty }
+
+  func breaks(_ rules: Rule...) -> Bool { rule.map { rules.contains($0) } ?? false }
+
+  var dropsEntries: Bool { breaks(.truncateOnlyOnConflict, .acknowledgedEntryIsKept) }
+
+  /// Whether popular specifications take such steps, mostly without consequences.
+  var isOftenHarmless: Bool { dropsEntries || breaks(.commitDoesNotFall) || premises.contains(.harm) }
+
+  /// Whether it can be the cause of a failure whatever else happens.
+  var isDecisive: Bool { !mayFollowFault && !isOftenHarmless }
+
+  var lacksMajority: Bool { breaks(.leaderHasVotes, .commitNeedsQuorum) }
+
+  var changesMembership: Bool { breaks(.changeIsOneStep, .changeWaitsForCommit, .changeNeedsOwnCommit) }
+
+  /// Whether both are about the same step of one server.
+  func sharesStep(with other: Finding) -> Bool {
+    lastLine.position == other.lastLine.position && lastLine.server == other.lastLine.server
+  }
+}
