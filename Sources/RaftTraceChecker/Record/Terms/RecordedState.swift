@@ -113,6 +113,14 @@ struct RecordedState: Sendable {
   var isStateWithLog: Bool { deed == .shows && statesLog }
   var votedFor: ServerID? { vote.value ?? nil }
 
+  /// Whether the step to this state shows a new vote, or is the first of its term that may hide one.
+  func mayGiveVote(after before: RecordedState) -> Bool {
+    guard !isRestart else { return false }
+    let hasNewTerm = term != before.term
+    guard votedFor == nil else { return hasNewTerm || vote != before.vote }
+    return hidesVote && (hasNewTerm || !before.hidesVote)
+  }
+
   func followsVoteReply(_ before: RecordedState) -> Bool {
     before.deed == .sendsVote && isStateWithLog && term == before.term
   }

@@ -264,7 +264,8 @@ extension RecordedState {
     let hasNewTerm = term != before.term
     let hasNewVote = hasNewTerm || vote != before.vote
     if term < before.term || !hasNewTerm && (hasNewVote || role != before.role) { body(.promise) }
-    if votedFor != nil, hasNewVote || deed == .votes || followsVoteReply(before) { body(.vote) }
+    let showsDecision = votedFor != nil && (deed == .votes || followsVoteReply(before))
+    if showsDecision || mayGiveVote(after: before) { body(.vote) }
     if leads, hasNewTerm || !before.leads { body(.election) }
     if log != before.log || deed == .sendsAcknowledgement {
       let removes = before.isRestart || before.log.firstEntry(missingFrom: log) != nil

@@ -11,9 +11,12 @@ struct VoteJudge {
 
   /// Whether the vote that the step gives goes to an up-to-date log.
   var vote: RecordJudge.Outcome? {
-    guard let candidate = step.after.votedFor, candidate != step.server, isFirstVote(for: candidate),
-      !judge.record.kinds.divergences.contains(.comparesCommittableLogs), !judge.record.kinds.rollsBack
-    else { return nil }
+    let kinds = judge.record.kinds
+    let hasOtherRule = kinds.divergences.contains(.comparesCommittableLogs) || kinds.rollsBack
+    guard !hasOtherRule, step.after.votedFor != step.server else { return nil }
+    guard let candidate = step.after.votedFor, isFirstVote(for: candidate) else {
+      return step.after.mayGiveVote(after: step.before) ? .unknown : nil
+    }
     let term = step.after.term
     let candidacy = judge.candidacy(of: candidate, in: term)
     let offered = [candidacy?.last, step.after.quoted].compactMap(\.self).max()

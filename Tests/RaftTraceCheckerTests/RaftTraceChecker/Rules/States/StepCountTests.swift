@@ -42,12 +42,8 @@ struct StepCountTests {
     let counts = try StateRecording(steps, of: model).check().report.stepCounts
     let applicable = Dictionary(grouping: steps.flatMap(Self.aspects), by: \.self).mapValues(\.count)
     let totals = counts.mapValues { $0.supported + $0.wrong + $0.unknown }
-    for aspect in [RecordJudge.Aspect.election, .commitTerm, .commitQuorum, .learnedCommit] {
+    for aspect in [RecordJudge.Aspect.vote, .election, .commitTerm, .commitQuorum, .learnedCommit] {
       #expect(totals[aspect] == applicable[aspect], "\(aspect), seed \(seed)")
-    }
-    #expect(totals[.vote] ?? 0 <= applicable[.vote] ?? 0, "seed \(seed)")
-    withKnownIssue("Some votes are not counted, not even as undecided.", isIntermittent: true) {
-      #expect(totals[.vote] == applicable[.vote], "seed \(seed)")
     }
     return Array(counts.values)
   }
