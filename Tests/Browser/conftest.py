@@ -84,7 +84,7 @@ def viewer(raft_trace, tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def browser():
-    chromium = os.environ.get("CHROMIUM") or shutil.which("chromium")
+    chromium = os.environ.get("CHROMIUM") or shutil.which("chromium-headless-shell")
     assert chromium, "Chromium is missing. Run `make tools`, or set CHROMIUM to its path."
     with sync_playwright() as playwright:
         instance = playwright.chromium.launch(executable_path=chromium)

@@ -19,7 +19,7 @@ def main() -> None:
     parser.add_argument("--dark", action="store_true", help="use the dark colour scheme")
     arguments = parser.parse_args()
 
-    chromium = os.environ.get("CHROMIUM") or shutil.which("chromium")
+    chromium = os.environ.get("CHROMIUM") or shutil.which("chromium-headless-shell")
     if not chromium:
         sys.exit("Chromium is missing. Run `make tools`, or set CHROMIUM to its path.")
     url = arguments.page if "://" in arguments.page else Path(arguments.page).resolve().as_uri()

@@ -167,7 +167,8 @@ def main() -> None:
 
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
         binary, viewer = arguments.binary, Path(folder) / "viewer.html"
-        browser = playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or shutil.which("chromium"))
+        chromium = os.environ.get("CHROMIUM") or shutil.which("chromium-headless-shell")
+        browser = playwright.chromium.launch(executable_path=chromium)
         if arguments.events > 0:
             trace = arguments.trace or write_trace(binary, Path(folder), arguments.events)
             measure(browser, write_viewer(binary, viewer, [trace]), arguments.rounds)
