@@ -31,7 +31,7 @@ struct ExplainManualTests {
   }
 
   @Test(
-    "A topic has its limit or its remedy",
+    "A topic has its limit or its remedy", .long,
     arguments: [
       ("damage", "--allow accepts such a violation, but never damage"),
       ("undecidedLifetime", "Add the log that the report names"),

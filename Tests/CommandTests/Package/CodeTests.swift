@@ -40,7 +40,7 @@ struct CodeTests {
   }
 
   @Test(
-    "explain lists each warning, and describes it",
+    "explain lists each warning, and describes it", .long,
     arguments: TestScale.sample(WarningKind.all, quick: 2))
   func warningPage(_ kind: WarningKind) throws {
     #expect(try Sandbox().run("raft-trace explain warnings").output.contains("• \(kind.name): "))

@@ -85,7 +85,8 @@ struct ModelOracleTests {
     },
   ]
 
-  @Test("Correct runs with all features never violate", arguments: TestScale.seeds(quick: 4, full: 100))
+  @Test(
+    "Correct runs with all features never violate", .long, arguments: TestScale.seeds(quick: 4, full: 100))
   func correct(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     var walk = WeightedWalk(RaftModel.random(using: &random), seed: seed)

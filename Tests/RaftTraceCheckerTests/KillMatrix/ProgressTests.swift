@@ -17,7 +17,7 @@ struct ProgressTests {
   ]
 
   @Test(
-    "The first warning names each mutant, as the kill matrix says",
+    "The first warning names each mutant, as the kill matrix says", .long,
     arguments: TestScale.sample(MutationCatalogue.progress.indices))
   func mutant(_ number: Int) throws {
     let mutation = MutationCatalogue.progress[number]

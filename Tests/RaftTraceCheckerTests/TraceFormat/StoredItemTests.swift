@@ -180,7 +180,7 @@ struct StoredItemTests {
     #expect(try commonVerdict(of: TextFiles(lines.joined(), name: "run.log")) != .violates)
   }
 
-  @Test func `A runner's failure still proves a stall`() throws {
+  @Test(.long) func `A runner's failure still proves a stall`() throws {
     let files = try stored("Verdict/Programs/lab-stall.log.gz")
     let answer = Answer(try files.converted().check())
     #expect(!answer.stalls.isEmpty && answer.failedTestCount == 1)

@@ -33,6 +33,7 @@ struct RiskyRepairTests {
   }
 
   @Test(
+    .long,
     arguments: TestScale.sample([
       ("Diagnosis/DisasterRecoveries/etcd-founder-alone", "Find out which cluster has the data"),
       ("Diagnosis/RiskyRepairs/etcd-wal-owned-by-root", "Start n2 with its data directory"),

@@ -70,6 +70,7 @@ struct BackupAdviceTests {
   }
 
   @Test(
+    .long,
     arguments: TestScale.sample([
       "DisasterRecoveries/etcd-wiped-majority-outvotes", "DisasterRecoveries/etcd-force-evicts-majority",
       "DisasterRecoveries/etcd-force-on-other-port", "RiskyRepairs/etcd-majority-damaged",

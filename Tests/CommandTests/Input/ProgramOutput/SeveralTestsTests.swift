@@ -60,7 +60,7 @@ struct SeveralTestsTests {
     ("Run 1\n", "--- Run 2 ---\n", "Run 2"),
   ]
 
-  @Test(arguments: runners)
+  @Test(.long, arguments: runners)
   func aRunnerSeparatesTests(first: String, second: String, name: String) throws {
     for options in ["--every-step", ""] {
       let outcome = try check(first + Self.run(leader: 0) + second + Self.run(0..<5, leader: 1), options)
@@ -80,15 +80,17 @@ struct SeveralTestsTests {
     #expect(faulty.status == 1 && faulty.words.contains("(group 3B: b)"), "\(faulty)")
   }
 
-  @Test(arguments: [
-    run(0..<5, leader: 4) + run(leader: 1),
-    run(leader: 0) + starts((0..<5).reversed()) + steps(0..<5, leader: 4),
-    run(leader: 0) + run(3..<6, leader: 3),
-    run(leader: 0) + starts(0..<2) + steps(0..<2, leader: 1) + starts([2]),
-    run(leader: 0) + starts([1]) + state(0, 1, "leader", vote: 0, log: entry(of: 0), commit: 1)
-      + starts([0, 2])
-      + steps(leader: 1),
-  ])
+  @Test(
+    .long,
+    arguments: [
+      run(0..<5, leader: 4) + run(leader: 1),
+      run(leader: 0) + starts((0..<5).reversed()) + steps(0..<5, leader: 4),
+      run(leader: 0) + run(3..<6, leader: 3),
+      run(leader: 0) + starts(0..<2) + steps(0..<2, leader: 1) + starts([2]),
+      run(leader: 0) + starts([1]) + state(0, 1, "leader", vote: 0, log: entry(of: 0), commit: 1)
+        + starts([0, 2])
+        + steps(leader: 1),
+    ])
   func withoutATesterBothReadingsAreGiven(runs: String) throws {
     let open = try check(runs)
     #expect(open.status == 2 && open.words.contains(Self.oneRunReading), "\(open)")
@@ -97,12 +99,14 @@ struct SeveralTestsTests {
     #expect(quiet.status == 0 && quiet.words.contains(Self.oneRunReading), "\(quiet)")
   }
 
-  @Test(arguments: [
-    ("=== RUN   TestA\n", "", "--- PASS: TestA (0.1s)\nPASS\n"),
-    ("", "", "--- FAIL: TestA (0.1s)\nFAIL\n"),
-    ("test_a.py::test_a ", "test: restarting all servers\n", "PASSED\n"),
-    ("Run 1\n", "", ""),
-  ])
+  @Test(
+    .long,
+    arguments: [
+      ("=== RUN   TestA\n", "", "--- PASS: TestA (0.1s)\nPASS\n"),
+      ("", "", "--- FAIL: TestA (0.1s)\nFAIL\n"),
+      ("test_a.py::test_a ", "test: restarting all servers\n", "PASSED\n"),
+      ("Run 1\n", "", ""),
+    ])
   func oneTestThatLosesAllStateDoesNotConform(before: String, between: String, after: String) throws {
     let text = before + Self.run(leader: 0) + between + Self.run(leader: 1) + after
     let outcome = try check(text)
@@ -161,14 +165,16 @@ struct SeveralTestsTests {
     return timed.sorted { $0.0 < $1.0 }.map { $0.1 + "\n" }.joined()
   }
 
-  @Test(arguments: [
-    interleaved(run(leader: 0), run(leader: 1), after: 0),
-    interleaved(run(leader: 0), run(0..<5, leader: 1), after: 4),
-    interleaved(run(leader: 0), run(leader: 1), after: 7),
-    interleaved(run(leader: 0), run(3..<6, leader: 3), after: 0),
-    interleaved(steps(leader: 0), steps(leader: 1), after: 2),
-    steps(leader: 0) + steps(leader: 1),
-  ])
+  @Test(
+    .long,
+    arguments: [
+      interleaved(run(leader: 0), run(leader: 1), after: 0),
+      interleaved(run(leader: 0), run(0..<5, leader: 1), after: 4),
+      interleaved(run(leader: 0), run(leader: 1), after: 7),
+      interleaved(run(leader: 0), run(3..<6, leader: 3), after: 0),
+      interleaved(steps(leader: 0), steps(leader: 1), after: 2),
+      steps(leader: 0) + steps(leader: 1),
+    ])
   func testsThatGoTestMixesAreNotAccused(runs: String) throws {
     for ending in [Self.summary, "panic: test timed out after 1s\nFAIL\tferry\t1.0s\n"] {
       let outcome = try check(runs + ending)
@@ -329,7 +335,7 @@ struct SeveralTestsTests {
       "\(outcome)")
   }
 
-  @Test(arguments: runners)
+  @Test(.long, arguments: runners)
   func aRunnerSeparatesTestsInFreeText(first: String, second: String, name: String) throws {
     func run(_ leader: Int) -> String {
       "Node 0 started\nNode 1 started\nNode 2 started\nNode \(leader) became candidate in term 1\n"

@@ -29,6 +29,7 @@ struct WipedMinorityTests {
   }
 
   @Test(
+    .long,
     arguments: TestScale.sample([
       "replaced", "five-replaced", "replaced-then-failover", "former-leader-rejoins",
     ]))
@@ -40,6 +41,7 @@ struct WipedMinorityTests {
   }
 
   @Test(
+    .long,
     arguments: TestScale.sample([
       "check --details", "check --json", "check --output-format markdown", "stats", "stats --json",
       "view --no-open -o -",

@@ -76,8 +76,9 @@ struct StoryAgreementTests {
     try expect(
       redEdges.joined(), has: wrong.state.map { "-> s\($0) " } ?? "\\(line \(wrong.line)\\)|\(place)")
 
-    let board = Self.texts(in: try render("svg"))
-    let number = try #require(Self.redNumbers(in: try render("svg")).first)
+    let storyboard = try render("svg")
+    let board = Self.texts(in: storyboard)
+    let number = try #require(Self.redNumbers(in: storyboard).first)
     if let state = wrong.state {
       #expect(number == state)
     } else {

@@ -64,7 +64,7 @@ struct DistantSecretTests {
     #expect(outcome.output.contains("login bob [masked]") && outcome.output.contains("login eve Visible7x"))
   }
 
-  @Test("An error is masked by a name that follows it")
+  @Test("An error is masked by a name that follows it", .long)
   func error() throws {
     let trace =
       Self.applied("n1", 1, "x=1") + #"{"event":"VALUE"}"# + "\n" + Self.filler

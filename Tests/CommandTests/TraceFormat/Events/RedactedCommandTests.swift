@@ -40,7 +40,7 @@ struct RedactedCommandTests {
     return Self.privateWords.filter { wanted in words.contains { $0.starts(with: wanted.utf8) } }
   }
 
-  @Test("No output has a part of the command", arguments: TestScale.sample(entries, quick: 2))
+  @Test("No output has a part of the command", .long, arguments: TestScale.sample(entries, quick: 2))
   func outputs(_ entry: String) throws {
     let sandbox = try Sandbox()
     try sandbox.write(PlantedSecret.states(entry: entry, line: Self.line), to: "run.log")
@@ -54,7 +54,9 @@ struct RedactedCommandTests {
     #expect(excerpt.output.hasPrefix("VIOLATES"))
   }
 
-  @Test("A command may contain a lone bracket, or what looks like a field", arguments: [":}", "[", "Term:9"])
+  @Test(
+    "A command may contain a lone bracket, or what looks like a field", .long,
+    arguments: [":}", "[", "Term:9"])
   func misleading(_ piece: String) throws {
     let sandbox = try Sandbox()
     let logs = ["[]", "[{Term:1 Command:put a \(piece) Wong}]", "[]"]

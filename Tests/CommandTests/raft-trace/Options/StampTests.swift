@@ -161,7 +161,7 @@ struct StampTests {
     for file in ["long", "x"] { try Self.requireReplacement(of: file, in: sandbox) }
   }
 
-  @Test func `An edited output in the input folder needs --force, and is no input`() throws {
+  @Test(.long) func `An edited output in the input folder needs --force, and is no input`() throws {
     let sandbox = try Sandbox()
     let command = "raft-trace convert logs -o logs/all.ndjson"
     _ = try sandbox.run("mkdir logs; cp samples/etcd-two-leaders/*.log logs; \(command)")

@@ -60,7 +60,7 @@ struct SimulatedDiagnosisTests {
     #expect(try !warnings(run).contains(.followerStuck))
   }
 
-  @Test(arguments: [0, 3000], TestScale.seeds(full: 3))
+  @Test(.long, arguments: [0, 3000], TestScale.seeds(full: 3))
   func causesAndBoundsMatchTheFaults(skew: Int, seed: UInt64) throws {
     let faults: [Int: TimedCluster.Fault] = [600: .killLeader, 2200: .partitionLeader, 3800: .stopLeader]
     let run = TimedCluster(duration: 5200, faults: faults, skew: skew, seed: seed)

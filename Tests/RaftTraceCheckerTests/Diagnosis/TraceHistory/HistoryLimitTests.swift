@@ -16,7 +16,7 @@ struct HistoryLimitTests {
     let source = ByteSource(bytes: Array(lines.map { $0 + "\n" }.joined().utf8), name: "t.ndjson")
     let trace = try TestTrace(sources: [source])
     var recorder = TrackRecorder(symbols: trace.symbols)
-    for line in trace.lines { _ = recorder.follow(line.event, line.dialect) }
+    for line in trace.lines { recorder.follow(line.event, line.dialect) }
     let track = try #require(recorder.tracks.first)
     #expect(track.segments.count == ServerTrack.segmentMaximum)
     #expect((track.segments.last?.firstMilestone ?? 0) > 0)

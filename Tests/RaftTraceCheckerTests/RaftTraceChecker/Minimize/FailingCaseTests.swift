@@ -14,7 +14,7 @@ struct FailingCaseTests {
     var failingCount = 0
   }
 
-  @Test("The shortest run of each bug", arguments: TestScale.sample(RecordedRun.Form.allCases))
+  @Test("The shortest run of each bug", .long, arguments: TestScale.sample(RecordedRun.Form.allCases))
   func shortestRuns(form: RecordedRun.Form) throws {
     var tally = Tally()
     for mutation in MutationCatalogue.all {

@@ -114,7 +114,7 @@ struct FaithfulnessTests {
   }
 
   @Test(
-    "A result is 1-minimal only if the search was allowed to verify it",
+    "A result is 1-minimal only if the search was allowed to verify it", .long,
     arguments: TestScale.sample([Minimizer.Approach.rerun, .evidence]))
   func verification(_ approach: Minimizer.Approach) throws {
     let run = try #require(Self.run(VoteTwice.model, seed: 1))

@@ -91,7 +91,7 @@ struct LongRunTests {
     #expect(elections.map(\.observation.currentTerm) == [.known(Term(12)), .known(Term(13))])
   }
 
-  @Test("A lost log may be longer than a summary lists", arguments: TestScale.sample([true, false]))
+  @Test("A lost log may be longer than a summary lists", .long, arguments: TestScale.sample([true, false]))
   func manyEntries(showsMessages: Bool) throws {
     let short = try Run(terms: 2, entriesPerTerm: 5, showsMessages: showsMessages).written().minimization()
     let long = try Run(terms: 2, entriesPerTerm: 50, showsMessages: showsMessages).written().minimization()

@@ -22,7 +22,7 @@ struct TransformationTests {
   func libraryTraces() { #expect(TraceSource.libraryTraces.count > 10) }
 
   @Test(
-    "The order in which files are named changes no status",
+    "The order in which files are named changes no status", .long,
     arguments: TestScale.sample(TraceSource.all.filter { $0.paths.count > 1 }))
   func orderOfFiles(_ source: TraceSource) throws {
     let expected = statuses(try source.read().check())

@@ -8,7 +8,9 @@ import Testing
 @Suite struct MappingFixtureTests {
   private static let names = LogMappings.builtIn.map(\.name)
 
-  @Test("Each line of a mapping's log is read as written down beside it", arguments: TestScale.sample(names))
+  @Test(
+    "Each line of a mapping's log is read as written down beside it", .long,
+    arguments: TestScale.sample(names))
   func lines(name: String) throws {
     let log = try PackageFile.text("Tests/Fixtures/Input/MappedLogs/\(name).log")
     let mapping = try #require(LogMappings.guess(Array(log.utf8)))

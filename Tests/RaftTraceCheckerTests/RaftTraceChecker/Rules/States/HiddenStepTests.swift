@@ -18,7 +18,7 @@ struct HiddenStepTests {
     return run
   }
 
-  @Test(arguments: StretchedRun.Fault.allCases, seeds)
+  @Test(.long, arguments: StretchedRun.Fault.allCases, seeds)
   func `True lines of other kinds hide nothing`(fault: StretchedRun.Fault, seed: UInt64) throws {
     #expect(try run(fault, seed: seed, rounds: 2, otherLines: nil).check().verdict == .violates)
     for rarity in [1, 3, 20] {
@@ -27,20 +27,20 @@ struct HiddenStepTests {
     }
   }
 
-  @Test(arguments: StretchedRun.Fault.allCases, seeds)
+  @Test(.long, arguments: StretchedRun.Fault.allCases, seeds)
   func `Harmless steps hide nothing`(fault: StretchedRun.Fault, seed: UInt64) throws {
     let rarity = seed.isMultiple(of: 2) ? 10 : nil
     #expect(try run(fault, seed: seed, rounds: 130, otherLines: rarity).check().verdict == .violates)
   }
 
-  @Test(arguments: [nil, 1, 10], seeds)
+  @Test(.long, arguments: [nil, 1, 10], seeds)
   func `A correct run still conforms`(rarity: Int?, seed: UInt64) throws {
     let report = try run(nil, seed: seed, rounds: 130, otherLines: rarity).check().report
     #expect(report.verdict == .conforms, "\(report.alarms)")
     #expect(report.doubts.isEmpty)
   }
 
-  @Test(arguments: [true, false], [nil, 10])
+  @Test(.long, arguments: [true, false], [nil, 10])
   func `A restart loses a copy long after its commit`(isReliedOn: Bool, rarity: Int?) throws {
     var run = StretchedRun(seed: 1, otherLinesOnceIn: rarity)
     run.stretch(rounds: 10)

@@ -87,7 +87,7 @@ struct RecordedFormTests {
     #expect(!report.violations.contains { $0.property == .leaderHasQuorum })
   }
 
-  @Test(arguments: TestScale.sample(["a +; *a !300; b +", "a +; b +; *b !300; a !300"]))
+  @Test(.long, arguments: TestScale.sample(["a +; *a !300; b +", "a +; b +; *b !300; a !300"]))
   func `A long term keeps few states, and the commit that came too early`(early: String) throws {
     let rounds = (2...600).map { $0 == 300 ? early : "a +; b +; a !\($0); b !\($0)" }
     let run = SketchedRun(Self.begun + rounds.joined(separator: ";"), as: .changes)

@@ -45,13 +45,13 @@ struct ShownValueTests {
     }
   }
 
-  @Test func `A vote or a copy counts although its server loses its term later`() throws {
+  @Test(.long) func `A vote or a copy counts although its server loses its term later`() throws {
     for result in try results(of: "restarts-lose-terms.log.gz") {
       #expect(Set(result.violations.map(\.name)) == ["LogWellFormed"])
     }
   }
 
-  @Test func `A wrong commit does not explain why elections fail`() throws {
+  @Test(.long) func `A wrong commit does not explain why elections fail`() throws {
     for result in try results(of: "commit-beyond-log-then-no-leader.log.gz") {
       #expect(result.violations.map(\.name).contains("CommitLeLast"))
       #expect(result.diagnosis.stallBesideFault(in: result.report)?.kind == .leaderless)

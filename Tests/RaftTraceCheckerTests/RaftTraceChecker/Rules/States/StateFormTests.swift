@@ -32,17 +32,19 @@ struct StateFormTests {
     return answer
   }
 
-  @Test(arguments: [
-    ("c 0 follower - 2 2 [11]", "termDoesNotFall", 13),
-    ("c 0 follower - 0 0 []", "termDoesNotFall", 13),
-    ("c 1 follower a 1 1 [11]", "commitDoesNotFall", 13),
-    ("a 1 leader a 1 1 [11]", "commitDoesNotFall", 13),
-    ("c 1 follower a 2 1 [11]", "appliedInOrder", 13),
-    (
-      "b 2 candidate b 2 2 [11]; c 2 candidate c 2 2 [11]; a 2 follower b 2 2 [11]; a 2 follower c 2 2 [11]",
-      "voteIsKept", 16
-    ),
-  ])
+  @Test(
+    .long,
+    arguments: [
+      ("c 0 follower - 2 2 [11]", "termDoesNotFall", 13),
+      ("c 0 follower - 0 0 []", "termDoesNotFall", 13),
+      ("c 1 follower a 1 1 [11]", "commitDoesNotFall", 13),
+      ("a 1 leader a 1 1 [11]", "commitDoesNotFall", 13),
+      ("c 1 follower a 2 1 [11]", "appliedInOrder", 13),
+      (
+        "b 2 candidate b 2 2 [11]; c 2 candidate c 2 2 [11]; a 2 follower b 2 2 [11]; a 2 follower c 2 2 [11]",
+        "voteIsKept", 16
+      ),
+    ])
   func `A state that goes back is one wrong step`(ending: String, rule: String, line: Int) throws {
     let run = StateForms("\(Self.beginning); \(ending)")
     let answer = try commonAnswer(to: run)
@@ -51,13 +53,15 @@ struct StateFormTests {
     #expect(try run.answer(as: .whole, declaringEveryStep: false).verdict == .violates)
   }
 
-  @Test(arguments: [
-    "c 1 candidate a 2 2 [11]; c 1 candidate a 2 2 [11]; c 1 follower a 2 2 [11]",
-    "\(contest); c 2 follower - 2 2 [11]",
-    "\(contest); c 2 follower b 2 2 [11]",
-    "\(contest); b 2 leader b 2 2 [112]; c 2 follower b 2 2 [112]; c 2 follower b 0 0 [112] restart",
-    "b 2 candidate b 2 2 [11]; c 2 follower a 2 2 [11]; c 2 follower b 2 2 [11]; b 2 leader b 2 2 [11]",
-  ])
+  @Test(
+    .long,
+    arguments: [
+      "c 1 candidate a 2 2 [11]; c 1 candidate a 2 2 [11]; c 1 follower a 2 2 [11]",
+      "\(contest); c 2 follower - 2 2 [11]",
+      "\(contest); c 2 follower b 2 2 [11]",
+      "\(contest); b 2 leader b 2 2 [112]; c 2 follower b 2 2 [112]; c 2 follower b 0 0 [112] restart",
+      "b 2 candidate b 2 2 [11]; c 2 follower a 2 2 [11]; c 2 follower b 2 2 [11]; b 2 leader b 2 2 [11]",
+    ])
   func `A habit excuses a shown value`(ending: String) throws {
     let run = StateForms("\(Self.beginning); \(ending)")
     #expect(try commonAnswer(to: run).verdict == .conforms)
@@ -75,15 +79,17 @@ struct StateFormTests {
     #expect(answer.verdict == .violates && [17, 19].contains(answer.markedLine), "\(answer)")
   }
 
-  @Test(arguments: [
-    ("a 1 follower a 2 2 [11]; a 1 candidate a 2 2 [11]; a 1 leader a 2 2 [11]", "candidateRaisesTerm", 14),
-    ("a 1 follower a 2 2 [11]; a 1 leader a 2 2 [11]", "leaderWasCandidate", 14),
-    ("c 1 follower a 2 1 [11]", "ApplyInOrder", 13),
-    (
-      "c 2 candidate c 2 2 [11]; b 2 candidate b 2 2 [11]; b 3 candidate b 2 2 [11]; c 3 candidate b 2 2 [11]",
-      "CampaignWellFormed", 16
-    ),
-  ])
+  @Test(
+    .long,
+    arguments: [
+      ("a 1 follower a 2 2 [11]; a 1 candidate a 2 2 [11]; a 1 leader a 2 2 [11]", "candidateRaisesTerm", 14),
+      ("a 1 follower a 2 2 [11]; a 1 leader a 2 2 [11]", "leaderWasCandidate", 14),
+      ("c 1 follower a 2 1 [11]", "ApplyInOrder", 13),
+      (
+        "c 2 candidate c 2 2 [11]; b 2 candidate b 2 2 [11]; b 3 candidate b 2 2 [11]; c 3 candidate b 2 2 [11]",
+        "CampaignWellFormed", 16
+      ),
+    ])
   func `A wrong step has one name`(ending: String, name: String, line: Int) throws {
     let answer = try commonAnswer(to: StateForms("\(Self.beginning); \(ending)"))
     #expect(answer.verdict == .violates && answer.name == name && answer.markedLine == line, "\(answer)")
@@ -149,7 +155,7 @@ struct StateFormTests {
     return TestScale.seeds(full: 1).map { (StateForms(of: model, seed: $0), $0) }
   }
 
-  @Test(arguments: TestScale.seeds(quick: 2, full: 8))
+  @Test(.long, arguments: TestScale.seeds(quick: 2, full: 8))
   func `A correct run conforms`(seed: UInt64) throws {
     let run = correctRun(seed: seed)
     #expect(try commonAnswer(to: run).verdict == .conforms)
@@ -174,7 +180,7 @@ struct StateFormTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(mutants, quick: 2))
+  @Test(.long, arguments: TestScale.sample(mutants, quick: 2))
   func `More knowledge loses no violation`(name: String) throws {
     for (run, seed) in try runs(ofMutant: name) {
       func violates(_ run: StateForms, as form: StateForms.Form, isDeclared: Bool) throws -> Bool {

@@ -133,7 +133,7 @@ struct StateComparisonTests {
     }
   }
 
-  @Test(arguments: TestScale.sample([StateSyntax.tlc, .itf]))
+  @Test(.long, arguments: TestScale.sample([StateSyntax.tlc, .itf]))
   func ofRandomValues(syntax: StateSyntax) throws {
     for seed in 1...10 as ClosedRange<UInt64> {
       var random = SeededRandom(seed: seed)
