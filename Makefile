@@ -10,7 +10,7 @@ OPTIMIZED = --configuration release -debug-info-format none
 # Compiling whole modules without optimization is the fastest build. `make demo` and `make test` share it.
 # A separate job for the module would check each source, and expand each macro, a second time.
 UNOPTIMIZED = $(OPTIMIZED) --scratch-path .build-demo \
-  $(addprefix -Xswiftc ,-Onone -enable-testing -no-emit-module-separately-wmo -Xfrontend -disable-llvm-verify)
+  $(addprefix -Xswiftc ,-Onone -enable-testing -no-emit-module-separately-wmo -index-ignore-system-modules -Xfrontend -disable-llvm-verify)
 PYTOOL = .build-browser/bin
 IMAGES = Documentation/images
 SAMPLE = samples/etcd-two-leaders
