@@ -20,6 +20,8 @@ struct RecorderRunTests {
       ("go-no-consistency-check", 138, "HandleAppendEntries"),
       ("go-deadlock", 41, "raft/replication.go:49 replicateTo"),
       ("rust-votes-twice", 17, "election.rs:83 step"),
+      // The voter has an entry of the election's own term.
+      ("rust-votes-for-old-log", 8, "election.rs:83 step"),
       ("rust-election-quorum", 12, "election.rs:83 step"),
       ("rust-follower-commits", 29, "election.rs:83 step"),
       ("rust-log-not-saved", 13, "last wrote that state at src/core/node.rs:138 propose"),
@@ -54,8 +56,6 @@ struct RecorderRunTests {
   @Test(
     "The checker does not yet give the right verdict",
     arguments: [
-      // The voter has an entry of the election's own term.
-      ("rust-votes-for-old-log", 1),
       // An earlier leader had committed the entry already.
       ("go-commits-old-term-again", 1),
       // The server had won the term with the vote that it lost.

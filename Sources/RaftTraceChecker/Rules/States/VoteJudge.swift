@@ -22,7 +22,9 @@ struct VoteJudge {
     let offered = [candidacy?.last, step.after.quoted].compactMap(\.self).max()
     let own = ownLog
     let support = UpToDateVote.judge(candidate: offered, voter: own)
-    guard support == .contradicted, let offered, let own, own.term < term else { return .init(support) }
+    guard support == .contradicted, let offered, let own else { return .init(support) }
+    // A follower with an entry of this term may only show its leader, unless that is not elected yet.
+    guard own.term < term || precedesElection(of: candidate) else { return .unknown }
     guard isDecision(for: candidate, offered) else { return .unknown }
     let vote = judge.record.voteWitness(at: step.place)
     let origin = judge.record.originOfLog(at: step.place)
@@ -92,6 +94,11 @@ struct VoteJudge {
         return (log?.term).isKnownBelow(term)
           && UpToDateVote.judge(candidate: offered, voter: log) == .contradicted
       }
+  }
+
+  private func precedesElection(of candidate: ServerID) -> Bool {
+    guard let office = judge.record.office(of: candidate, in: step.after.term) else { return false }
+    return step.precedes(office.election)
   }
 
   /// Whether a candidate has won, and has no quorum without some servers.
