@@ -51,7 +51,7 @@ struct LayerChecker {
     for i in events.indices { consider(events[i], dialect: dialect, input: input) }
     for case .gap(let source, _) in batch.items { noteGap(dialect: dialect, input: source) }
     for case .note(.assumedStart) in batch.items { rules.suspicions.hasAssumedStarts = true }
-    if rules.readings.main.properties?.hasViolationWithPayloads == true {
+    if rules.properties?.hasViolationWithPayloads == true {
       symbols.gate.keepsOldCommands = true
     }
   }
@@ -72,12 +72,12 @@ struct LayerChecker {
   private mutating func addToHistory(_ line: inout SourceLine) {
     let followsGap = clients.hasGap(input: line.input)
     guard clients.accepts(&line.event, dialect: line.dialect, input: line.input, symbols) else {
-      guard rules.readings.main.properties != nil else { return }
+      guard rules.properties != nil else { return }
       return serverHistories.consider(line.event, dialect: line.dialect, followsGap: followsGap)
     }
     if followsGap { unusedEvidence.note(.operationsAfterGap, at: line.event) }
     EventContext.ofClient(in: line.event.group, dialect: line.dialect, symbols: symbols) {
-      rules.readings.considerClients(line.event, $0, followsGap: followsGap)
+      rules.properties?.considerClients(line.event, $0, followsGap: followsGap)
     }
   }
 
@@ -87,7 +87,6 @@ struct LayerChecker {
   mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
     stepper.release(to: &rules)
     clients.noteGap(input: input)
-    rules.readings.noteGap()
     rules.replay.noteGap(input: input)
     stepper.addGap(in: input, dialect, passingTo: &rules)
   }
@@ -100,8 +99,9 @@ struct LayerChecker {
     var replayed = ReplayResult(rules.replay)
 
     let steps = checkSteps(beside: &replayed)
-    var (findings, reading) = rules.readings.finish(names, replayed)
-    let violations = findings.flatMap(\.violations)
+    let changes = stepper.changes
+    var findings = rules.properties?.finish(rules.trees, changes, replayed, names) ?? []
+    let violations = findings.flatMap(\.violations).filter { !changes.refutes($0) }
     replayed.add(harmful: replayed.riskySteps.compactMap { $0.refutation(given: violations) })
     let doubtedOperation = serverHistories.add(to: &findings, names)
 
@@ -117,12 +117,12 @@ struct LayerChecker {
     found.voteAssumedSent = replayed.conformance.voteAssumedSent
 
     found.recording = recording
+    found.recording.changes = changes
     found.acceptance = acceptance
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
-    found.writtenReading = reading
-    found.writtenReading.unprovenHabits = stepper.unprovenHabits
-    found.doubts = findings.compactMap(\.doubt) + replayed.ownDoubts.compactMap(reading.weighing)
+    found.unprovenHabits = stepper.unprovenHabits
+    found.doubts = findings.compactMap(\.doubt) + replayed.ownDoubts.compactMap(changes.weighing)
     found.doubts += steps.suspected
     found.partlyCheckedGroups = Set(findings.flatMap(\.partlyCheckedGroups))
     for unused in replayed.conformance.unusedEvidence + steps.unusedEvidence + serverHistories.unusedEvidence
@@ -132,6 +132,7 @@ struct LayerChecker {
     }
     keepRecords(in: &found)
     var ruling = Ruling(found, symbols: symbols)
+    ruling.objectToCarriedValues(suspecting: findings.compactMap(\.openViolation))
     ruling.doubtedProperties = steps.doubtedProperties
     ruling.mayHideFinding = replayed.mayHideFinding
     ruling.unjudged = findings.lazy.compactMap(\.unjudged).first
@@ -166,7 +167,7 @@ struct LayerChecker {
 
   /// Keeps what causes and stories need.
   private func keepRecords(in report: inout CheckReport) {
-    let violated = Set(report.violations.map(\.group))
+    let violated = Set(report.violations.filter { !stepper.changes.refutes($0) }.map(\.group))
     let steps = (report.conformance?.departures ?? []) + (report.conformance?.suspects ?? [])
     let suspected = report.doubts.filter(\.withholdsVerdict).compactMap(\.recorded?.group)
     for group in violated.union(steps.map(\.group) + suspected) {
@@ -178,7 +179,7 @@ struct LayerChecker {
 
   private func record(of group: GroupID) -> TermRecord {
     rules.terms.record(
-      of: group, symbols, omissions: rules.readings.main.omissions(in: group),
+      of: group, symbols, omissions: stepper.changes[group].omissions,
       hasUnrecordedChange: rules.replay.hasUnrecordedChange(in: group))
   }
 
@@ -196,8 +197,8 @@ struct LayerChecker {
     ruling.object(by: doubts, lifetimes)
     ruling.object(toFallingTermsIn: stepper.survey.filesOfSeveralRuns)
     ruling.considerGuesses(in: stepper.survey.guessedFiles)
-    ruling.considerOmissions(doubts)
-    ruling.considerWrittenReading()
+    ruling.considerIgnoredValues(doubts)
+    ruling.considerOmittedLines()
     ruling.considerPrintedCommands()
     ruling.consider(promise)
   }

@@ -1,9 +1,11 @@
-/// Passes each step to the replay, the properties and the record of terms.
+/// Passes each step to the replay, the properties, the trees of entries and the record of terms.
 struct StepRules: StepConsumer {
   private let symbols: TraceSymbols
-  var readings: Readings
   /// Serves both layers, because some properties take their findings from its rules.
   var replay: Replay
+  /// Nil if the properties were not requested.
+  var properties: PropertySet?
+  private(set) var trees = TreeRecorder()
   var terms = TermRecorder()
   var suspicions = Suspicions()
   private(set) var nameless = NamelessServers()
@@ -13,29 +15,43 @@ struct StepRules: StepConsumer {
   /// - Parameter catalogue: nil if the properties were not requested.
   init(symbols: TraceSymbols, catalogue: [PropertyKind]?) {
     self.symbols = symbols
-    readings = Readings(catalogue)
+    properties = catalogue.map(PropertySet.init)
     replay = Replay(symbols: symbols)
   }
 
-  var state: CarriedState {
-    get { readings.main.current }
-    _modify { yield &readings.main.current }
+  mutating func judge(_ step: Step, before state: inout CarriedState) -> EventKind? {
+    switch step.kind {
+    case .recorded, .reportedVote:
+      untaken?.add(step.line)
+      if let vote = step.earlierVote { _ = judge(vote.event, in: step, &state, isEarlierVote: true) }
+      let corrected = judge(step.line.event, in: step, &state)
+      // A verdict may rest only on the state that a diagnostic shows.
+      return step.isDiagnostic ? .observed : corrected
+    case .unmarkedRestart: replay.noteRestart(step.line.event, slot: step.slot, dialect: step.line.dialect)
+    case .possibleRestart: replay.notePossibleRestart(slot: step.slot)
+    case .summarizedRestart: break
+    }
+    return nil
   }
 
-  mutating func take(_ step: Step) {
+  mutating func take(_ step: Step, as event: TraceEvent, _ context: EventContext) {
+    if case .recorded = step.kind { suspicions.consider(ofServerOrClient: event) }
     switch step.kind {
-    case .recorded:
-      untaken?.add(step.line)
-      take(recorded: step)
-    case .reportedVote:
-      untaken?.add(step.line)
-      if let vote = judge(step.line.event, in: step) { record(step.line.event.with(vote), in: step) }
-    case .unmarkedRestart:
-      record(step.line.event, in: step)
-      replay.noteRestart(step.line.event, slot: step.slot, dialect: step.line.dialect)
-    case .possibleRestart(let restart): allow(for: restart, step)
-    case .summarizedRestart: readings.consider(step.line.event, in: step, symbols) { _ in }
+    case .recorded, .reportedVote, .unmarkedRestart:
+      nameless.consider(event, symbols)
+      suspicions.consider(event, context)
+      terms.consider(event, context, isDiagnostic: step.isDiagnostic)
+    case .possibleRestart(.suggested):
+      suspicions.consider(step.line.event, context)
+      terms.consider(possibleStart: step.line.event, context)
+    case .possibleRestart(.notExcluded), .summarizedRestart: break
     }
+    take(fact: event, context)
+  }
+
+  mutating func take(fact event: TraceEvent, _ context: EventContext) {
+    trees.take(fact: event, context)
+    properties?.consider(event, context)
   }
 
   mutating func take(aside line: SourceLine) {
@@ -46,67 +62,11 @@ struct StepRules: StepConsumer {
     replay.pass(diagnostic: line.event, dialect: line.dialect)
   }
 
-  private mutating func take(recorded step: Step) {
-    if let vote = step.earlierVote { _ = judge(vote.event, in: step, isEarlierVote: true) }
-    let corrected = judge(step.line.event, in: step)
-    // A verdict may rest only on the state that a diagnostic shows.
-    let isDiagnostic = step.line.event.name == .troubleReported
-    guard let kind = isDiagnostic ? .observed : corrected else {
-      suspicions.consider(ofServerOrClient: step.line.event)
-      return record(step.line.event, in: step)
-    }
-    let event = step.line.event.with(kind)
-    suspicions.consider(ofServerOrClient: event)
-    record(event, in: step, isDiagnostic: isDiagnostic)
-    if let entries = step.line.event.entriesWithoutTerm(removedIn: kind) {
-      readings.considerEntries(of: entries, slot: step.slot, dialect: step.line.dialect, symbols: symbols)
-    }
-  }
-
-  /// Begins a new process for the replay and the properties; that start has no line, so no finding can cite it.
-  private mutating func allow(for restart: PossibleRestart, _ step: Step) {
-    readings.consider(step.line.event.unseenStart, in: step, symbols) { context in
-      guard restart == .suggested else { return }
-      suspicions.consider(step.line.event, context)
-      terms.consider(possibleStart: step.line.event, context)
-    }
-    replay.notePossibleRestart(slot: step.slot)
-  }
-
-  /// Passes an event to the replay, and returns what the properties must see if that differs from the line.
-  private mutating func judge(_ event: TraceEvent, in step: Step, isEarlierVote: Bool = false) -> EventKind? {
-    readings.main.prepare(for: event, slot: step.slot, step.line.dialect)
-    return replay.consider(
-      event, slot: step.slot, carried: &readings.main.current, dialect: step.line.dialect,
-      input: step.line.input, isEarlierVote: isEarlierVote)
-  }
-
-  /// Passes an event to the properties and to the record of terms.
-  private mutating func record(_ event: TraceEvent, in step: Step, isDiagnostic: Bool = false) {
-    nameless.consider(event, symbols)
-    readings.consider(event, in: step, symbols) { context in
-      suspicions.consider(event, context)
-      terms.consider(event, context, isDiagnostic: isDiagnostic)
-    }
-  }
-}
-
-extension TraceEvent {
-  /// The entries that a correction has removed from a sent request; they were in the sender's log, whatever its term was.
-  fileprivate func entriesWithoutTerm(removedIn corrected: EventKind) -> TraceEvent? {
-    guard case .messageSent(var message) = kind, case .appendEntriesRequest(var request) = message.body,
-      case .messageSent(let rest) = corrected, case .appendEntriesRequest(let kept) = rest.body,
-      kept.entries.entries.count < request.entries.entries.count
-    else { return nil }
-    request.leaderCommit = .unknown
-    message.term = .unknown
-    message.body = .appendEntriesRequest(request)
-    return TraceEvent(group: group, server: server, position: position, kind: .messageSent(message))
-  }
-
-  fileprivate func with(_ kind: EventKind) -> TraceEvent {
-    var event = self
-    event.kind = kind
-    return event
+  private mutating func judge(
+    _ event: TraceEvent, in step: Step, _ state: inout CarriedState, isEarlierVote: Bool = false
+  ) -> EventKind? {
+    replay.consider(
+      event, slot: step.slot, carried: &state, dialect: step.line.dialect, input: step.line.input,
+      isEarlierVote: isEarlierVote)
   }
 }

@@ -6,6 +6,8 @@ extension Finding {
   }
 
   var isProven: Bool { needs.isEmpty }
+  /// Whether it uses a value that holds only if no line is missing, which its source does not declare.
+  var usesCarriedValue: Bool { premises.contains(.everyChange) }
 
   /// Whether the lines only suggest what the server did.
   package var isInferred: Bool { needs.contains(.inference) }
@@ -29,6 +31,13 @@ extension Finding {
   var lacksMajority: Bool { breaks(.leaderHasVotes, .commitNeedsQuorum) }
 
   var changesMembership: Bool { breaks(.changeIsOneStep, .changeWaitsForCommit, .changeNeedsOwnCommit) }
+
+  /// Whether two violations of one property are proofs of the same thing.
+  func isTwin(of other: Finding) -> Bool {
+    guard group == other.group else { return false }
+    if case .differentEntriesCommitted(let index, _, _) = clash, index == other.clash.index { return true }
+    return clash == other.clash || sharesStep(with: other)
+  }
 
   /// Whether both are about the same step of one server.
   func sharesStep(with other: Finding) -> Bool {

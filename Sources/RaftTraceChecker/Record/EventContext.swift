@@ -1,6 +1,6 @@
 /// The context that a property receives with each event.
 package struct EventContext {
-  nonisolated(unsafe) private static let blank = CarriedState()
+  private static let blank = CarriedState()
   /// The index into per-server state: a dense number for the lines of one server in one group and file.
   package let slot: Int
   /// A copy for each event would be costly, so a context must not outlive the call that receives it.

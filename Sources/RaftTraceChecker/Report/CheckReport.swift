@@ -60,7 +60,8 @@ public struct CheckReport: Sendable {
   package internal(set) var separateScopes: [String] = []
   /// The order in which the cited lines of each file happened.
   package internal(set) var lineOrder = LineOrder()
-  @Indirect package internal(set) var writtenReading = WrittenReading()
+  /// The lines that may be the first of a step, although they were checked by themselves.
+  var unprovenHabits: [SourcePosition: PossibleHabit] = [:]
   /// The groups whose lines do not show enough of the logs to rule out a lost entry.
   package internal(set) var partlyCheckedGroups: Set<GroupID> = []
   /// The groups whose findings were set aside, because they may hold the states of several tests.

@@ -10,9 +10,10 @@ package enum PossibleHabit: Sendable {
 extension CheckReport {
   /// Nil if the group's messages show where each step begins.
   package func possibleHabit(in group: GroupID) -> PossibleHabit? {
-    guard writtenReading.habits[group]?.showsMessages == false, !isAboutStates else { return nil }
+    let recorded = recording.changes[group]
+    guard recorded.recordsAppends, !recorded.showsMessages, !isAboutStates else { return nil }
     let own = violations.filter { $0.group == group }
-    let cited = own.flatMap(\.witnesses).compactMap { writtenReading.unprovenHabits[$0.position] }
+    let cited = own.flatMap(\.witnesses).compactMap { unprovenHabits[$0.position] }
     if let habit = cited.first(where: { $0 != .commitForEachEntry || damage.isEmpty }) { return habit }
     if own.contains(where: \.replacesEntryRightAfterCommit) { return .commitBeforeAppend }
     guard damage.isEmpty else { return nil }

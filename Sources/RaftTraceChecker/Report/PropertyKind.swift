@@ -11,7 +11,6 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
     let text: Text
     let isAboutClients: Bool
     let quotesPayloads: Bool
-    var readsCarriedState = false
   }
 
   typealias Text = (sentence: String, reference: String, why: String, needs: [String])
@@ -31,8 +30,6 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   var rules: [Rule] { definition.rules }
   /// The first of them; its findings count for a property that has no checker.
   var rule: Rule? { rules.first }
-  /// Whether a violation can rest on a value that holds only if no line is missing.
-  var readsCarriedState: Bool { checker?.readsCarriedState ?? definition.readsCarriedState }
   var text: Text { definition.text }
 
   /// Defines a property; `PropertyDescription` says how to word it.
@@ -51,7 +48,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   init(
     invariant name: String, checkedBy checker: (any FactProperty.Type)? = nil,
     repeating rules: [Rule] = [], why: String, needs: [String],
-    quotesPayloads: Bool = false, readsCarriedState: Bool = false
+    quotesPayloads: Bool = false
   ) {
     guard let invariant = Self.invariants[name] else {
       preconditionFailure("the model has no invariant \(name)")
@@ -60,7 +57,6 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
       name: name, checkedBy: checker, repeating: rules, sentence: invariant.sentence,
       reference: invariant.reference, why: why,
       needs: needs, quotesPayloads: quotesPayloads)
-    definition.readsCarriedState = readsCarriedState
   }
 
   private static let invariants: [String: any Invariant.Type] = Dictionary(

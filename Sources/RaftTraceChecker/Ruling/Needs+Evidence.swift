@@ -2,7 +2,10 @@ extension Needs {
   /// The premises that a further line can take back, the gravest first.
   private static let revocable: [Needs] = [.survivor, .fixedVoters, .everyWrite]
 
-  /// The first of them among these.
+  /// What a value takes for granted that only earlier lines show, or that its own line states.
+  init(isCarried: Bool) { self = isCarried ? .everyChange : [] }
+
+  /// The first premise among these that a further line can take back.
   package var firstRevocable: Needs? { Self.revocable.first(where: contains) }
 
   /// What would grant these needs, as a phrase that follows "no event shows".

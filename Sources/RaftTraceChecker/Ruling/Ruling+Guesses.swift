@@ -39,11 +39,12 @@ extension Ruling {
   }
 
   /// Withholds the `held` and the `conforms` that would rest on what a reader left out.
-  mutating func considerOmissions(_ doubts: InputDoubts) {
+  mutating func considerIgnoredValues(_ doubts: InputDoubts) {
     for kind in Self.monotonic where frame.recording.hasIgnoredDecrease {
       doubtedProperties[kind] = "whether a lower term or index was printed late"
     }
-    if doubts.lacksVotes == true {
+    // A file that has grown may show the votes that it lacked.
+    if doubts.lacksVotes ?? frame.recording.denies(.everyVote) {
       doubtedProperties[.oneVotePerTerm] = "each vote for another server, with its term"
     }
     guard !frame.showsLeader, frame.reservation == nil, frame.events > 0 else { return }

@@ -28,19 +28,33 @@ extension Ruling {
     if let first { frame.reservation = .killedInstance(first) }
   }
 
+  /// A finding must not rest on a value that is carried across lines which are shown to be missing.
+  ///
+  /// - Parameter suspects: the violations that a missing line would explain, although nothing shows that one is missing.
+  mutating func objectToCarriedValues(suspecting suspects: [Finding]) {
+    let changes = frame.recording.changes
+    let dependent = standing.filter(changes.refutes)
+    refute(.everyChange, coversSort: true, for: changes.refutes)
+    dependentProperties = Set(dependent.compactMap(\.property)).subtracting(standing.compactMap(\.property))
+    let unexplained = dependent.first {
+      $0.property.map(dependentProperties.contains) == true && !changes[$0.group].explains($0)
+    }
+    openViolation = suspects.first { !changes.refutes($0) } ?? unexplained
+  }
+
   /// A property that only an omitted line can save has not held.
-  mutating func considerWrittenReading() {
-    frame.reservation = frame.reservation ?? frame.writtenReading.openViolation.map { .omittedLines($0) }
-    let unexplained = frame.writtenReading.habits.values.compactMap(\.unexplainedEntry)
+  mutating func considerOmittedLines() {
+    let changes = frame.recording.changes
+    frame.reservation = frame.reservation ?? openViolation.map { .omittedLines($0) }
+    let unexplained = changes.appending.compactMap(\.unexplainedEntry)
     if let first = unexplained.min(by: { $0.position < $1.position }) {
       frame.unusedEvidence.insert(first, at: 0)
     }
-    guard let omission = frame.writtenReading.omission,
-      !frame.writtenReading.habits.values.allSatisfy(\.showsMessages)
-    else { return }
+    guard let omission = changes.omission, !changes.appending.allSatisfy(\.showsMessages) else { return }
+    // Entries that are numbered from 0 only look like omissions.
+    guard !countsFromZero else { return }
     frame.unusedEvidence.insert(omission, at: 0)
-    let doubted = PropertyKind.all.filter(frame.writtenReading.dependentProperties.contains)
-    for kind in doubted { doubtedProperties[kind] = "every change of the logs" }
+    for kind in dependentProperties { doubtedProperties[kind] = "every change of the logs" }
   }
 
   /// Index 0 stands for an empty log, so a finding must not rest on the logs of a trace that has an entry there.
@@ -53,7 +67,7 @@ extension Ruling {
     frame.properties = frame.properties.map {
       unaffected.contains($0.kind) ? $0 : PropertyResult($0.kind, lacking: Needs.firstIndex.evidence)
     }
-    frame.writtenReading.omission = nil
+    countsFromZero = true
     frame.reservation = .countsFromZero(line)
   }
 

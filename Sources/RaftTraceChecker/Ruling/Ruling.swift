@@ -4,7 +4,7 @@
 /// needs. `report` lists the others, sets aside what is allowed, caps the rest, and decides.
 struct Ruling {
   /// Without these, a finding is a misreading, which leaves no property in doubt.
-  private static let readings: Needs = [.distinctNames, .wording]
+  private static let readings: Needs = [.distinctNames, .wording, .everyChange]
 
   let symbols: TraceSymbols
   /// What a report says apart from its findings and its verdict; no property in it is violated.
@@ -15,6 +15,12 @@ struct Ruling {
   var mayHideFinding = false
   /// The first line that a limit on memory has kept from being judged.
   var unjudged: UnjudgedLine?
+  /// The properties that are violated only if no line is missing, although some are.
+  var dependentProperties: Set<PropertyKind> = []
+  /// The first such violation that no omitted line is shown to explain.
+  var openViolation: Finding?
+  /// Whether the trace has an entry at index 0.
+  var countsFromZero = false
   /// Whether the order of reading is that of cause and effect.
   var isInOrder = true
   /// The wrong steps of a model's behaviors, the one to lead with last, and the step that each violation follows from.

@@ -33,15 +33,25 @@ struct Step {
   let slot: Int
   /// The vote of an earlier step, with the term that this one confirms.
   var earlierVote: VoteTerms.Vote?
+
+  /// Whether it is the state that a report of trouble shows in passing.
+  var isDiagnostic: Bool {
+    guard case .recorded = kind else { return false }
+    return line.event.name == .troubleReported
+  }
 }
 
 /// Receives the steps of all servers, those of each server in order.
 protocol StepConsumer {
-  /// The servers' states after the steps so far; the `Stepper` only selects a server and reads.
-  var state: CarriedState { get set }
-
-  mutating func take(_ step: Step)
-
+  /// Sees a step with the state before it.
+  ///
+  /// - Parameter state: `inout` only spares a copy.
+  /// - Returns: the event without the values that would mislead; nil if the step's line can be taken as it is.
+  mutating func judge(_ step: Step, before state: inout CarriedState) -> EventKind?
+  /// Takes in a step once its event has changed the state.
+  mutating func take(_ step: Step, as event: TraceEvent, _ context: EventContext)
+  /// Takes in a further fact that the line of a step shows, and that changes no state.
+  mutating func take(fact event: TraceEvent, _ context: EventContext)
   /// Takes in a line that is no step of a server: that of a client, or a diagnostic without state.
   mutating func take(aside line: SourceLine)
 }

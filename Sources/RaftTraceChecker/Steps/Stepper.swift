@@ -1,15 +1,21 @@
-/// Turns the lines of each server into its steps, which the rules of safety, the rules of progress and the history all take.
+/// Turns the lines of each server into its steps, and carries its state through them.
+///
+/// The rules of safety, the rules of progress and the history all take these steps.
 ///
 /// Programs differ in when they write a line. One that may begin a longer step is therefore held back until the server's next lines
 /// decide it, so the steps of different servers can come in another order than their lines.
 struct Stepper {
-  private let symbols: TraceSymbols
+  let symbols: TraceSymbols
   private(set) var slots: ServerSlots
   private var preCandidates = PreCandidates()
   private var joiner = StepJoiner()
   private var voteTerms = VoteTerms()
   /// Sees each line before it is joined with others.
   var survey = LineSurvey()
+  /// The servers' states after the steps so far.
+  var state = CarriedState()
+  /// Says which values last from one step to the next.
+  var changes = RecordedChanges()
 
   init(symbols: TraceSymbols) {
     self.symbols = symbols
@@ -26,7 +32,7 @@ struct Stepper {
     case .reported(let report) where line.event.observation.isEmpty:
       let voter = report.trouble == .secondVote ? slots.knownSlot(of: line.event, input: line.input) : nil
       guard let voter else { return consumer.take(aside: line) }
-      consumer.take(Step(kind: .reportedVote, line: line, slot: voter))
+      advance(by: Step(kind: .reportedVote, line: line, slot: voter), passingTo: &consumer)
     case .clientCalled where symbols.areClients(line.event.server),
       .clientReturned where symbols.areClients(line.event.server):
       consumer.take(aside: line)
@@ -39,11 +45,12 @@ struct Stepper {
 
   /// Passes on a restart for each server of a source, because a line that could not be read may have shown one.
   mutating func addGap(in input: Int, _ dialect: SourceDialect, passingTo consumer: inout some StepConsumer) {
+    changes.noteGap()
     for key in slots.keys(ofInput: input) {
       let position = SourcePosition(file: key.file, line: 0)
       let start = TraceEvent(group: key.group, server: key.server, position: position, kind: .start)
       let line = SourceLine(event: start, dialect: dialect, input: input)
-      consumer.take(step(.unmarkedRestart, line, slot(of: line)))
+      advance(by: step(.unmarkedRestart, line, slot(of: line)), passingTo: &consumer)
     }
   }
 
@@ -73,24 +80,25 @@ struct Stepper {
     for held in preCandidates.release(slot) { join(held, slot, passingTo: &consumer) }
     for held in joiner.release(slot) { pass(held, slot, to: &consumer) }
     if line.event.summarizes == .restart {
-      consumer.take(step(.summarizedRestart, line.replaced(by: line.event.unseenStart), slot))
+      advance(
+        by: step(.summarizedRestart, line.replaced(by: line.event.unseenStart), slot), passingTo: &consumer)
     }
     pass(line, slot, to: &consumer)
   }
 
   private mutating func join(_ line: SourceLine, _ slot: Int, passingTo consumer: inout some StepConsumer) {
-    consumer.state.select(slot)
-    if joiner.passes(line, slot: slot, after: &consumer.state) { return pass(line, slot, to: &consumer) }
-    while let joined = joiner.next(slot: slot, after: &consumer.state) { pass(joined, slot, to: &consumer) }
+    state.select(slot)
+    if joiner.passes(line, slot: slot, after: &state) { return pass(line, slot, to: &consumer) }
+    while let joined = joiner.next(slot: slot, after: &state) { pass(joined, slot, to: &consumer) }
   }
 
   /// Passes on the step of a line, after the restart that the line shows without marking it.
   private mutating func pass(_ line: SourceLine, _ slot: Int, to consumer: inout some StepConsumer) {
-    consumer.state.select(slot)
-    if let restart = Self.restart(before: line, in: &consumer.state) {
-      consumer.take(step(restart, line.replaced(by: line.event.impliedStart), slot))
+    state.select(slot)
+    if let restart = Self.restart(before: line, in: &state) {
+      advance(by: step(restart, line.replaced(by: line.event.impliedStart), slot), passingTo: &consumer)
     }
-    consumer.take(step(.recorded, line, slot))
+    advance(by: step(.recorded, line, slot), passingTo: &consumer)
   }
 
   private mutating func step(_ kind: Step.Kind, _ line: SourceLine, _ slot: Int) -> Step {

@@ -25,7 +25,7 @@ package struct StateTracker {
   /// The lines that start the first process of each server.
   private var firstStarts: Set<SourcePosition> = []
 
-  private var reading = WrittenReading()
+  private var changes = RecordedChanges()
   /// Whether a server that accepts entries can be assumed to have stored them.
   private var trustsServers = true
   private var logs: [Lane: CarriedLog] = [:]
@@ -35,7 +35,7 @@ package struct StateTracker {
 
   package init(_ report: CheckReport, statistics: StatisticsReport?, symbols: TraceSymbols) {
     self.symbols = symbols
-    reading = report.writtenReading
+    changes = report.recording.changes
     trustsServers = !report.findsViolation
     for group in statistics?.groups ?? [] {
       firstStarts.formUnion(group.history.servers.compactMap(\.processes.first?.start))
@@ -61,8 +61,8 @@ package struct StateTracker {
     var state = before
     let lane = Lane(group: event.group, server: event.server)
     if dialect.showsMessages { takeExchange(event, in: lane, from: before) }
-    let carriesLog = reading.carriesLogs(of: event.group, dialect)
-    if carriesLog, reading.followsFirstEntry(event) { logs[lane, default: CarriedLog()].beginEmpty() }
+    let carriesLog = changes.carriesLogs(of: event.group, dialect)
+    if carriesLog, changes.followsFirstEntry(event) { logs[lane, default: CarriedLog()].beginEmpty() }
     state.follow(
       event, with: &logs[lane, default: CarriedLog()], carriesLog: carriesLog, dialect: dialect,
       symbols: symbols)

@@ -22,3 +22,5 @@ package struct SlotArray<Value> {
     values += repeatElement(values[values.count - 1], count: slot + 2 - values.count)
   }
 }
+
+extension SlotArray: Sendable where Value: Sendable {}

@@ -53,7 +53,7 @@ struct ModelOracleTests {
     let broken = Set(steps.suffix(1).flatMap { judge.firing(0, in: $0) })
     let recording = ChangeRecording(steps, of: judge.model)
     let written = recording.check()
-    let omission = written.writtenReading.omission
+    let omission = written.recording.changes.omission
     // Without the state, a commit beyond the log cannot be told from a missing append. The report must say so.
     if steps.contains(where: Self.commitsBeyondLog) {
       #expect(omission != nil || written.verdict == .violates, "\(run):\n\(recording.text)")
@@ -94,7 +94,7 @@ struct ModelOracleTests {
       (0..<2 * Self.stepMaximum).compactMap { _ in walk.next() }, of: walk.model)
     let report = recording.check()
     #expect(report.verdict == .conforms, "\(report.alarms)\n\(recording.text)")
-    let omission = report.writtenReading.omission
+    let omission = report.recording.changes.omission
     #expect(omission?.reason != .omittedEntries, "line \(omission?.position.line ?? 0)\n\(recording.text)")
     #expect(recording.check(isDeclared: true).violated == [], "\(recording.text)")
     for (name, omit) in Self.omissions {

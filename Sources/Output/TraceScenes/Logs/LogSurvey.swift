@@ -31,7 +31,7 @@ package struct LogSurvey {
       .group
       ?? TraceSymbols.defaultGroup
     symbols = result.symbols
-    omitsLines = result.report.writtenReading.omission != nil
+    omitsLines = result.report.recording.changes.omission != nil
     tree = TreeSurvey(symbols: symbols)
     tracker = StateTracker(result)
     let violations = result.report.violations.filter { [own = self.group] in

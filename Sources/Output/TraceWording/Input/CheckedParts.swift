@@ -19,7 +19,7 @@ struct CheckedParts {
     elections = shows(.electionSafety, .oneVotePerTerm, .campaignWellFormed, .voteUpToDate)
     replication =
       hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
-      || report.writtenReading.recordsAppends
+      || report.recording.changes.recordsAppends
     commits = report.comparesCommits || shows(.commitQuorum)
     let skipsOperations = report.unusedEvidence.contains {
       [.undeclaredOperations, .unorderedOperations].contains($0.reason)

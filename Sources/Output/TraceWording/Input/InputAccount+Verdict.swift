@@ -109,7 +109,7 @@ extension InputAccount {
       "A change of voters was not fully checked, because its entry is unknown (\(place))."
     case .unknownChangeTerm:
       "A change of membership was not checked, because \(who)'s term is unknown (\(place))."
-    case .omittedEntries where !report.writtenReading.omitsByHabit:
+    case .omittedEntries where !report.recording.changes.omitsByHabit:
       "\(who) has an entry that no line appended (\(place)), so its log was not checked just before that line."
     case .omittedEntries:
       "The logs were not followed from line to line, because \(who) has an entry that no line appended (\(place))."

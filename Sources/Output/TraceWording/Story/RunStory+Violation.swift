@@ -62,7 +62,7 @@ extension RunStory {
       violation.witnesses.last?.statement.changesLog == true
     {
       remarks.append(
-        report.recording.kind == .test || report.writtenReading.applies
+        report.recording.kind == .test || report.recording.changes.areAssumed
           ? "\(words.name(server)) may just have followed a leader that lacks these entries."
           : sentences.earlierCause(ofLossAt: server))
     }

@@ -80,7 +80,8 @@ package struct RunStory {
       describe(story, in: report, warnings: diagnosis.warnings, words)
       if report.isConditional {
         cause = cause.map { .init(text: $0.text, isCertain: false) }
-      } else if !context.isFromLogs, context.recording.kind != .cluster || report.writtenReading.applies {
+      } else if !context.isFromLogs, context.recording.kind != .cluster || report.recording.changes.areAssumed
+      {
         damage = Self.damage(in: report, story)
       }
       harm = story.harm.map(words.sentences.sentence(ofDamage:))

@@ -33,7 +33,7 @@ extension Minimizer {
     let hasOnlyStates = trace.lines.allSatisfy { [.observed, .start, .crash].contains($0.event.kind.name) }
     let summarizes = writesSummaries && (!isFromLogs || hasOnlyStates)
     let states = OriginalStates(whole.trace, whole.report, symbols)
-    let keepsClaims = summarizes && !whole.report.writtenReading.omitsByHabit
+    let keepsClaims = summarizes && !whole.report.recording.changes.omitsByHabit
     let form = simplestForm(of: whole.trace, keepsClaims: keepsClaims, failure, states)
     let slice = Slice(of: form, failure, states, whole.report, writesSummaries: summarizes, symbols)
     var search = SliceSearch(slice, failure, symbols)

@@ -31,7 +31,8 @@ struct Slice {
     self.states = states
     self.supports = supports
     summaries = Summaries(
-      trace: trace, states: states, reading: report.writtenReading, recordsTerms: supports.steps.recordsTerms,
+      trace: trace, states: states, changes: report.recording.changes,
+      recordsTerms: supports.steps.recordsTerms,
       recordsCommits: trace.lines.contains { $0.event.kind.name == .committed })
     self.writesSummaries = writesSummaries
     countsServers = failure.countsServers

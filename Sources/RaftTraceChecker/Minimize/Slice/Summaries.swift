@@ -9,7 +9,7 @@ struct Summaries {
 
   let trace: RecordedTrace
   let states: OriginalStates
-  let reading: WrittenReading
+  let changes: RecordedChanges
   /// Whether each new term of a server has a line.
   let recordsTerms: Bool
   /// Whether commits have lines of their own.
@@ -53,7 +53,7 @@ struct Summaries {
       Observed(recordsTerms ? state.term.lowerBound : state.term.value))
     shown.role = shown.role.or(state.role)
     if shown.currentTerm.isKnown { shown.votedFor = shown.votedFor.or(state.votedFor) }
-    let carriesLog = reading.carriesLogs(of: summary.group, dialect)
+    let carriesLog = changes.carriesLogs(of: summary.group, dialect)
     // A snapshot may raise the commit index without a line for that.
     let coversSnapshot = state.commitIndex.lowerBound ?? .zero >= log.snapshotIndex.value ?? .zero
     if recordsCommits, coversSnapshot {

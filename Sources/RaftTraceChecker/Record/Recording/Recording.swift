@@ -1,4 +1,4 @@
-/// What the declarations and notes of an input say about its run.
+/// What the declarations, the notes and the steps of an input say about its run.
 ///
 /// The checker folds each `TraceItem` into it. The rules and the ruling read it, and the `CheckReport` hands it to the outputs.
 package struct Recording: Sendable {
@@ -37,6 +37,8 @@ package struct Recording: Sendable {
   /// The behavior from which the events of each group were derived, if the input holds the states of a specification.
   package var behaviors: [GroupID: CheckedBehavior] = [:]
   package private(set) var lifetimes = ClusterLifetimes()
+  /// Which changes have lines; the `Stepper` knows that after the last step.
+  package internal(set) var changes = RecordedChanges()
 
   package init() {}
 

@@ -8,6 +8,8 @@ struct Branch {
     var candidacy: Witness?
     /// Whether its lines would show each append, and have said nothing about its log before it won.
     var hasUntouchedLog = false
+    /// Whether it won this term only if no line is missing.
+    var isCarried = false
   }
 
   private struct Entries {
@@ -28,15 +30,25 @@ struct Branch {
   }
 
   let term: Term
-  /// More than one only in a violation, or if a server has two names.
-  private(set) var leaders: [Leader] = []
+  private var shownLeaders = Twofold([Leader]())
   private var candidates: [Candidate] = []
   /// Nil while no entry is shown, which keeps the many terms of ordinary logs small.
-  private var entries: Indirect<Entries>?
-  /// The first server that appended an entry of this term.
-  var appender: ServerID?
+  private var shownEntries = Twofold(Indirect<Entries>?.none)
 
   init(term: Term) { self.term = term }
+
+  /// More than one only in a violation, or if a server has two names.
+  var leaders: [Leader] { shownLeaders.all }
+  private var entries: Indirect<Entries>? { shownEntries.all }
+
+  /// The branch without the facts that rest on a carried value.
+  var stated: Branch {
+    var branch = self
+    branch.shownLeaders = shownLeaders.stated
+    branch.shownEntries = shownEntries.stated
+    for i in candidates.indices { branch.candidates[i].firstOwn = candidates[i].firstOwn?.stated }
+    return branch
+  }
 
   /// The entries that follow one of another term; a second one only if it differs from the first.
   var starts: [ShownEntry] { entries?.wrappedValue.starts ?? [] }
@@ -54,19 +66,25 @@ struct Branch {
   }
 
   mutating func add(_ leader: Leader) {
-    guard let i = leaders.firstIndex(where: { $0.server == leader.server }) else {
-      return leaders.append(leader)
+    shownLeaders.add(leader, isCarried: leader.isCarried) { leaders, leader in
+      guard let i = leaders.firstIndex(where: { $0.server == leader.server }) else {
+        return leaders.append(leader)
+      }
+      if leader.directness > leaders[i].directness { leaders[i] = leader }
     }
-    if leader.directness > leaders[i].directness { leaders[i] = leader }
   }
 
   mutating func add(_ shown: ShownEntry) {
-    if entries == nil { entries = Indirect(wrappedValue: Entries(lowest: shown)) }
-    entries?.wrappedValue.add(shown, of: term)
+    shownEntries.add(shown, isCarried: shown.isParentCarried, stated: shown.stated) { [term] entries, shown in
+      if entries == nil { entries = Indirect(wrappedValue: Entries(lowest: shown)) }
+      entries?.wrappedValue.add(shown, of: term)
+    }
   }
 
   mutating func withdraw(leader server: ServerID) {
-    leaders.removeAll { $0.server == server && $0.candidacy != nil }
+    shownLeaders.add(server, isCarried: false) { leaders, server in
+      leaders.removeAll { $0.server == server && $0.candidacy != nil }
+    }
   }
 
   /// Whether the term had a leader, even if no line names it.

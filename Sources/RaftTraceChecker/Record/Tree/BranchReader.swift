@@ -101,13 +101,15 @@ struct BranchReader {
       if undoneTerms.contains(term) { tree[term][leader].hasWonAfterRestart = true }
     }
     guard !leadership.repeats(latestLeadership) else { return }
-    latestLeadership = leadership
+    let isCarried = context.state.wonCandidacy != nil && !context.state.premises.isEmpty
+    if !isCarried { latestLeadership = leadership }
     tree[term].add(
       Branch.Leader(
         server: leader, directness: leadership.directness,
         witness: event.witness(leadership.statement(on: event)),
         candidacy: context.state.wonCandidacy?.witness(.becameCandidate(term)),
-        hasUntouchedLog: event.isElection && context.state.isWhole && context.state.log.isBlank))
+        hasUntouchedLog: event.isElection && context.state.isWhole && context.state.log.isBlank,
+        isCarried: isCarried))
     if !context.dialect.divergences.isDisjoint(with: Self.rollbacks) {
       tree[term][leader].mayHaveRolledBack = true
     }
@@ -129,20 +131,15 @@ struct BranchReader {
 
   private func add(_ shown: ShownEntry, _ context: EventContext, _ tree: inout EntryTree) {
     guard let term = shown.entry.term.value, term > .zero, shown.entry.index > .zero else { return }
-    let server = shown.line.server
-    var creator = context.state.after.office?.term == term ? server : nil
+    var creator = context.state.after.office?.term == term ? shown.line.server : nil
     if case .request(let sender, let sent) = shown.line.value {
       creator = sent == .known(term) ? sender : nil
     }
-    func add(to branch: inout Branch) -> Bool {
+    func add(to branch: inout Branch) {
       branch.add(shown)
       if let creator { branch[creator].noteOwn(shown) }
-      guard case .append = shown.line.value else { return false }
-      branch.appender = branch.appender ?? server
-      return branch.appender != server
     }
-    let hasSecondAppender = add(to: &tree[term])
-    if hasSecondAppender { tree.habits.noteFollowersAppend() }
+    add(to: &tree[term])
   }
 
   private func addInheritedEntry(in message: Message, _ tree: inout EntryTree) {

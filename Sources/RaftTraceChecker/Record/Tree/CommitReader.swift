@@ -49,11 +49,13 @@ struct CommitReader {
   ) {
     guard let led = ledTerm(after: event, context), answer.outcome == .known(.succeeded) else { return }
     guard answer.action == .known(.write) || answer.isAppend, let index = answer.index.value else { return }
-    let highestAnswered = tree.answers[led]?.value.index.value ?? .zero
-    guard index > highestAnswered else { return }
     // A deposed leader may pass on the result of a write that it has forwarded.
     let own = max(event.observation.lastHeldIndex ?? context.state.log.shown.lastKnownIndex, lastSent)
-    if index <= own { tree.answers[led] = Cited(answer, by: event) }
+    guard index <= own else { return }
+    let statesOffice = event.termAfter == led || context.state.ledTerm(after: event) == nil
+    let statesEntry = index <= max(event.observation.lastHeldIndex ?? .zero, lastSent)
+    let isCarried = !context.state.premises.isEmpty && !(statesOffice && statesEntry)
+    tree.add(Cited(answer, by: event), in: led, isCarried: isCarried)
   }
 
   /// The term that the server leads, by its state or else by its messages.
@@ -109,11 +111,12 @@ struct CommitReader {
       showsEnd: event.observation.moment == .after, event)
     if event.termAfter == nil {
       addInCarriedTerm(commit, event, context, &tree)
-    } else if event.name == .committed, commit.sort.place == .unknown,
-      let led = context.state.ledTerm(after: event)
-    {
+    } else if event.name == .committed, let led = context.state.ledTerm(after: event) {
       let isBeyondLog = event.observation.lastLogIndex.value.isKnownBelow(entry.index)
-      if !isBeyondLog { commit.sort.place = .inLeadersLog(led) }
+      if !isBeyondLog, commit.sort.place == .unknown { commit.sort.place = .inLeadersLog(led) }
+      if !isBeyondLog, commit.statedEntry?.place == .unknown {
+        commit.statedEntry?.place = .inLeadersLog(led)
+      }
     }
     add(commit, shownIn: event.termAfter, &tree)
   }
@@ -125,6 +128,7 @@ struct CommitReader {
     let isCommitOfWholeTrace = context.state.isWhole && event.name == .committed
     guard isCommitOfWholeTrace || context.state.knowsLog else { return }
     var commit = commit
+    commit.isBoundCarried = !context.state.premises.isEmpty
     if let office = context.state.after.office, office.isHeld {
       commit.sort.basis = .office
       commit.office = office.witness
@@ -139,6 +143,17 @@ struct CommitReader {
   /// A server's own log outranks the tree, because a faulty run is the one in which they differ.
   private func commit(
     of entry: LogEntry, isApplied: Bool, held: HeldEntry?, showsEnd: Bool, _ event: TraceEvent
+  ) -> Commit {
+    var all = commit(placing: entry, isApplied: isApplied, held: held, showsEnd: showsEnd, event)
+    guard let held, held.isTermCarried || held.isPayloadCarried else { return all }
+    let shown = event.observation.moment == .after ? event.statedEntry(at: entry.index) : nil
+    let stated = commit(placing: entry, isApplied: isApplied, held: shown, showsEnd: showsEnd, event)
+    all.statedEntry = (stated.sort.place, stated.origin)
+    return all
+  }
+
+  private func commit(
+    placing entry: LogEntry, isApplied: Bool, held: HeldEntry?, showsEnd: Bool, _ event: TraceEvent
   ) -> Commit {
     var entry = entry
     entry.term = entry.term.or(held?.entry.term ?? .unknown)

@@ -14,6 +14,12 @@ struct ShownEntry {
   /// The entry before it, if another line shows that.
   var predecessor: HeldEntry?
 
+  /// Whether the term before it holds only if no line is missing.
+  var isParentCarried: Bool { predecessor?.isTermCarried == true }
+
+  /// What its own line states.
+  var stated: ShownEntry { isParentCarried ? ShownEntry(entry: entry, line: line) : self }
+
   /// The position before it; some servers show term 0 for an entry that they have compacted.
   var parent: LogPosition? {
     guard let previousTerm, previousTerm > .zero || entry.index == LogIndex(1) else { return nil }

@@ -45,10 +45,10 @@ final class TreePaths {
   /// The latest term whose leader may have committed an entry; 0 if there is none.
   private var latestCommitters: [Question: Term] = [:]
 
-  init(_ tree: EntryTree, of group: GroupID) {
+  init(_ tree: EntryTree, of group: GroupID, _ habits: RecordingHabits = RecordingHabits()) {
     self.tree = tree
     self.group = group
-    habits = tree.habits
+    self.habits = habits
     branches = tree.branches.keys.sorted().map { tree[$0] }
     let all = tree.allCommits
     for branch in branches where !all.isEmpty && !branch.isContested { nodes[branch.term] = node(of: branch) }

@@ -10,28 +10,13 @@ package struct TreeSurvey {
     package let isContested: Bool
   }
 
-  private struct Trees: StepConsumer {
-    let symbols: TraceSymbols
-    var check = StateCheck(nil)
-
-    var state: CarriedState {
-      get { check.current }
-      _modify { yield &check.current }
-    }
-
-    mutating func take(_ step: Step) { check.consider(step.line.event, in: step, symbols) }
-
-    func take(aside line: SourceLine) {}
-  }
-
   private let symbols: TraceSymbols
   private var stepper: Stepper
-  private var trees: Trees
+  private var trees = TreeRecorder()
 
   package init(symbols: TraceSymbols) {
     self.symbols = symbols
     stepper = Stepper(symbols: symbols)
-    trees = Trees(symbols: symbols)
   }
 
   package mutating func consider(_ event: TraceEvent, dialect: SourceDialect) {
@@ -42,7 +27,7 @@ package struct TreeSurvey {
   package func finish(_ group: GroupID) -> (limbs: [Limb], commits: [(entry: LogPosition, line: Witness)]) {
     var ended = self
     ended.stepper.release(to: &ended.trees)
-    let paths = ended.trees.check.paths(of: group)
+    let paths = ended.trees.paths(of: group, ended.stepper.changes[group])
     let limbs = paths.branches.filter(\.isLed).map { branch in
       let start = branch.start(carriesLogs: paths.habits.recordsAppends)?.parent
       return Limb(

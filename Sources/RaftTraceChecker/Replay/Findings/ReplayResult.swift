@@ -16,24 +16,15 @@ package struct ReplayResult {
   package private(set) var unjudgedMatch: SourcePosition?
   package private(set) var riskySteps: [RiskyStep] = []
   private var testCounts: [Int]
-  private var writtenTestCounts: [Int]?
+  private let writtenTestCounts: [Int]
   private var proven: [PendingRefutation] = []
   private var unexplained: [Finding]
 
   /// Those doubts that no habit bears on; the record of terms knows whether restarts have lines.
   var ownDoubts: [Finding] { doubts.filter { $0.needs != .everyRestart } }
 
-  package func testCount(of rule: Rule) -> Int {
-    testCounts[rule.number] + (writtenTestCounts?[rule.number] ?? 0)
-  }
-
-  /// What remains if a trace that says nothing about its completeness omits lines.
-  package var cautious: ReplayResult {
-    var result = self
-    result.writtenTestCounts = nil
-    result.doubts.removeAll { $0.needs == .everyChange }
-    result.contradictions.removeAll { $0.premises.contains(.everyChange) }
-    return result
+  package func testCount(of rule: Rule, assuming premises: Needs = .everyChange) -> Int {
+    testCounts[rule.number] + (premises.contains(.everyChange) ? writtenTestCounts[rule.number] : 0)
   }
 
   package init(_ replay: Replay) {

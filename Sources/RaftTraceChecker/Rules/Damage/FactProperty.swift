@@ -5,9 +5,6 @@
 ///
 /// Its file also defines its `PropertyKind`. A copy must not share mutable state, because a check may be forked.
 protocol FactProperty: SendableMetatype {
-  /// Whether it reads the tree, or a value that holds only if no line is missing.
-  static var readsCarriedState: Bool { get }
-
   init()
 
   /// Tells a property about clients whether the next event follows a line of its history that could not be read.
@@ -15,19 +12,18 @@ protocol FactProperty: SendableMetatype {
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings)
 
-  /// Draws the conclusions from one group's tree of entries, after the last event.
-  mutating func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings)
+  /// Draws the conclusions from one group's tree of entries, after the last event; it may be asked again with fewer premises.
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings)
 
   /// Draws the conclusions that need the whole trace.
   mutating func finish(_ names: ServerNames, _ findings: inout Findings)
 }
 
 extension FactProperty {
-  static var readsCarriedState: Bool { false }
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {}
 
-  mutating func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {}
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {}
 
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {}
 

@@ -1,16 +1,20 @@
 /// Credits the checks and findings of a rule to the property that repeats it.
 extension Findings {
-  mutating func add(_ replay: ReplayResult, _ names: ServerNames) {
+  /// - Parameter premises: what a check may take for granted, and still count.
+  mutating func add(_ replay: ReplayResult, assuming premises: Needs, _ names: ServerNames) {
     guard property.checker == nil, let rule = property.rule else { return }
-    tested(replay.testCount(of: rule))
+    tested(replay.testCount(of: rule, assuming: premises))
     if let need = replay.conformance.unusedEvidence.compactMap({ need(after: $0, names.symbols) }).first {
       retract(facts, forWantOf: need)
     }
     if let doubted = replay.ownDoubts.first(where: { $0.rule == rule }) {
       retract(facts, forWantOf: doubted.needs.evidence)
     }
+    let own = replay.contradictions.filter { $0.property == property }
+    let statedLines = Set(own.filter { !$0.usesCarriedValue && $0.isProven }.compactMap(\.firstUnexplained))
     var known: Set<SourcePosition> = []
-    for found in replay.contradictions where found.property == property {
+    for found in own {
+      if found.usesCarriedValue, found.firstUnexplained.map(statedLines.contains) == true { continue }
       if let line = found.firstUnexplained, !known.insert(line).inserted { continue }
       if found.needs.isEmpty {
         names.nameless.identify(voterOf: found.clash, names.symbols)

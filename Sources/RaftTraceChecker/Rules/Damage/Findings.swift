@@ -7,14 +7,32 @@ struct Findings {
   private var sample = FindingSample<Finding>(maximum: violationMaximum)
   var violations: [Finding] { sample.findings }
   private(set) var violationCount = 0
+  /// The groups with a violation, and those with one that uses no carried value.
   private var violatedGroups: Set<GroupID> = []
+  private var provenGroups: Set<GroupID> = []
   /// The number of checks performed.
   private(set) var facts = 0
+  /// How many of them used a carried value.
+  private var carriedFacts = 0
+  /// What the checks take for granted at the moment.
+  private var premises: Needs = []
 
   init(of property: PropertyKind) { self.property = property }
 
+  /// Runs checks that use a value with these premises; their counts and their findings get them too.
+  @inline(__always)
+  mutating func assuming(_ further: Needs, _ check: (inout Findings) -> Void) {
+    let earlier = premises
+    premises.formUnion(further)
+    check(&self)
+    premises = earlier
+  }
+
   /// Counts checks that could have found a violation.
-  mutating func tested(_ count: Int = 1) { facts += count }
+  mutating func tested(_ count: Int = 1) {
+    facts += count
+    if !premises.isEmpty { carriedFacts += count }
+  }
 
   /// The groups in which the lines leave part of the property open, although it may have held as far as they go.
   var partlyCheckedGroups: Set<GroupID> = []
@@ -26,10 +44,13 @@ struct Findings {
   private(set) var doubt: Finding?
 
   mutating func doubt(_ violation: @autoclosure () -> Finding, needing needs: Needs) {
-    doubt = doubt ?? violation().doubted(needing: needs)
+    doubt = doubt ?? violation().assuming(premises).doubted(needing: needs)
   }
 
-  func hasViolation(in group: GroupID) -> Bool { violatedGroups.contains(group) }
+  /// Whether a group has a violation that takes no more for granted than the current check does.
+  func hasViolation(in group: GroupID) -> Bool {
+    (premises.isEmpty ? provenGroups : violatedGroups).contains(group)
+  }
 
   /// The distinct reasons why something could not be checked.
   private(set) var lacking: [String] = []
@@ -60,20 +81,11 @@ struct Findings {
   mutating func violate(_ violation: @autoclosure () -> Finding) {
     // What clients saw is neither void nor allowed, and its proof is costly.
     if property.isAboutClients, violationCount >= Self.violationMaximum { return countAnother() }
-    let violation = violation()
+    let violation = violation().assuming(premises)
     violatedGroups.insert(violation.group)
+    if !violation.usesCarriedValue { provenGroups.insert(violation.group) }
     violationCount += 1 + violation.unlistedCount
     sample.add(violation)
-  }
-
-  /// The same findings, with a further premise for some of the violations.
-  func assuming(_ premise: Needs, where dependsOnIt: (Finding) -> Bool) -> Findings {
-    var findings = self
-    findings.sample = Findings(of: property).sample
-    for violation in violations {
-      findings.sample.add(dependsOnIt(violation) ? violation.assuming(premise) : violation)
-    }
-    return findings
   }
 
   /// Counts a violation like the last one, without its proof.
@@ -103,6 +115,47 @@ struct Findings {
   /// Retracts checks that turned out to decide nothing, and records the missing evidence.
   mutating func retract(_ count: Int, forWantOf reason: String) {
     facts = max(0, facts - count)
+    carriedFacts = min(carriedFacts, facts)
     lacks(reason)
+  }
+}
+
+/// Chooses between the findings from all values and those from the stated ones.
+extension Findings {
+  var hasAssumption: Bool { violations.contains(where: \.usesCarriedValue) }
+
+  /// The findings without the checks that used a carried value.
+  var stated: Findings {
+    var findings = replacingViolations(by: violations.filter { !$0.usesCarriedValue })
+    findings.facts -= carriedFacts
+    findings.carriedFacts = 0
+    return findings
+  }
+
+  /// The findings with a stated proof in the place of each carried one that has such a twin.
+  ///
+  /// - Parameter omitsLines: whether lines are shown to be missing, so that a carried value is no evidence that the property held.
+  func preferring(_ stated: Findings, omitsLines: Bool, refuting isRefuted: (Finding) -> Bool) -> Findings {
+    let carried = violations.filter(\.usesCarriedValue)
+    let newProofCount = stated.violationCount - (violationCount - carried.totalCount)
+    let isReplaced = stated.violationCount > 0 && newProofCount >= carried.totalCount
+    var findings = omitsLines || isReplaced ? stated : self
+    if let doubt, !isRefuted(doubt) { findings.doubt = findings.doubt ?? doubt }
+    findings.openViolation = openViolation
+    guard !isReplaced else { return findings }
+    let preferred = violations.map {
+      $0.usesCarriedValue ? stated.violations.first(where: $0.isTwin) ?? $0 : $0
+    }
+    return findings.replacingViolations(by: (preferred + stated.violations).uniqued)
+  }
+
+  private func replacingViolations(by others: [Finding]) -> Findings {
+    var findings = self
+    findings.sample = Findings(of: property).sample
+    findings.violationCount = 0
+    findings.violatedGroups = []
+    findings.provenGroups = []
+    for violation in others { findings.violate(violation) }
+    return findings
   }
 }

@@ -29,14 +29,6 @@ struct PropertySet {
       })
   }
 
-  /// A copy with only the properties that read carried state.
-  var readingCarriedState: PropertySet {
-    var copy = self
-    copy.storage = Storage(
-      storage.checks.filter(\.kind.readsCarriedState).map { $0.copy() })
-    return copy
-  }
-
   /// Stops sharing the checks with a copy of this set.
   private mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&storage) { storage = Storage(storage.checks.map { $0.copy() }) }
@@ -63,9 +55,13 @@ struct PropertySet {
     storage.checks.contains { $0.findings.violationCount > 0 && $0.kind.quotesPayloads }
   }
 
-  mutating func judge(_ tree: TreePaths, _ names: ServerNames) {
-    makeUnique()
-    for check in storage.checks { check.judge(tree, names) }
+  /// Lets each property judge a tree.
+  ///
+  /// - Parameter findings: one for each property, as `finish` returns them.
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout [Findings]) {
+    for (i, check) in storage.checks.enumerated() {
+      findings[i].assuming(tree.habits.premises) { check.judge(tree, names, &$0) }
+    }
   }
 
   /// Ends every property, in the order of the catalogue.
@@ -73,9 +69,6 @@ struct PropertySet {
     makeUnique()
     return storage.checks.map { check in
       check.finish(names)
-      for violation in check.findings.violations {
-        names.nameless.identify(voterOf: violation.clash, names.symbols)
-      }
       return check.findings
     }
   }
@@ -93,7 +86,7 @@ private class Check {
   func copy() -> Check { Check(findings) }
   func prepare(followsGap: Bool) {}
   func consider(_ event: TraceEvent, _ context: EventContext) {}
-  func judge(_ tree: TreePaths, _ names: ServerNames) {}
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {}
   func finish(_ names: ServerNames) {}
 }
 
@@ -107,7 +100,9 @@ private final class Checked<Property: FactProperty>: Check {
 
   override func copy() -> Check { Checked(property, findings) }
   override func prepare(followsGap: Bool) { property.prepare(followsGap: followsGap) }
-  override func judge(_ tree: TreePaths, _ names: ServerNames) { property.judge(tree, names, &findings) }
+  override func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    property.judge(tree, names, &findings)
+  }
   override func finish(_ names: ServerNames) { property.finish(names, &findings) }
 
   override func consider(_ event: TraceEvent, _ context: EventContext) {

@@ -21,6 +21,8 @@ package struct CarriedState {
   package var log = CarriedLog()
   /// Whether each kind of change that the trace records has a line every time.
   package private(set) var isWhole = false
+  /// What a finding takes for granted if it uses a value that only earlier lines show.
+  package private(set) var premises: Needs = []
   /// Whether appends are such a kind.
   private var recordsAppends = false
   private var followersAppend = false
@@ -48,9 +50,10 @@ package struct CarriedState {
   }
 
   /// Sets what may be assumed about the time until the next event.
-  package mutating func assume(isWhole: Bool, recordsAppends: Bool, followersAppend: Bool) {
+  package mutating func assume(isWhole: Bool, premises: Needs, recordsAppends: Bool, followersAppend: Bool) {
     if self.isWhole, !isWhole { log.forget() }
     self.isWhole = isWhole
+    self.premises = premises
     self.recordsAppends = recordsAppends
     self.followersAppend = followersAppend
   }
@@ -113,15 +116,17 @@ package struct CarriedState {
 
   /// The entry at an index after the event, as its line or earlier ones show it.
   @inline(__always) package func entry(at index: LogIndex, after event: TraceEvent) -> HeldEntry? {
-    if knowsLog, let carried = log.entry(at: index) { return carried }
-    return event.observation.moment == .after ? event.statedEntry(at: index) : nil
+    var stated: HeldEntry? { event.observation.moment == .after ? event.statedEntry(at: index) : nil }
+    guard knowsLog, let carried = log.entry(at: index) else { return stated }
+    return premises.isEmpty ? carried : carried.carried(beyond: stated)
   }
 
   /// The entry after which the event appends a batch.
   @inline(__always) package func predecessor(of batch: EntryBatch, _ event: TraceEvent) -> HeldEntry? {
     guard let index = batch.entries.first?.index.previous else { return nil }
     if event.observation.moment == .before, let stated = event.statedEntry(at: index) { return stated }
-    return batch.isWhole ? log.change.predecessor : nil
+    guard batch.isWhole else { return nil }
+    return premises.isEmpty ? log.change.predecessor : log.change.predecessor?.carried(beyond: nil)
   }
 
   /// The term in which the server takes its next event as leader.

@@ -12,10 +12,22 @@ package struct HeldEntry: Sendable {
   package var entry: LogEntry
   /// Nil if the line is too old to be remembered.
   package var line: Cited<Source>?
+  // Whether the server still has these values only if no line is missing, which the source does not declare.
+  package var isTermCarried = false
+  package var isPayloadCarried = false
 
   package init(_ entry: LogEntry, line: Cited<Source>?) {
     self.entry = entry
     self.line = line
+  }
+
+  /// The entry of an earlier line, in which each value is carried that the current line does not state too.
+  func carried(beyond stated: HeldEntry?) -> HeldEntry {
+    if let stated, stated.entry == entry { return stated }
+    var held = self
+    held.isTermCarried = entry.term.isKnown && entry.term != stated?.entry.term
+    held.isPayloadCarried = entry.payload.isKnown && entry.payload != stated?.entry.payload
+    return held
   }
 
   package var witness: Witness? {

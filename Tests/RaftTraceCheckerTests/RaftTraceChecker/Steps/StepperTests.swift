@@ -7,12 +7,12 @@ import TraceFormat
 @Suite("All rules and the history take the same steps")
 struct StepperTests {
   private struct Steps: StepConsumer {
-    var state = CarriedState()
     var told: [String] = []
 
-    mutating func take(_ step: Step) {
-      state.select(step.slot)
-      state.follow(step.line.event, dialect: step.line.dialect)
+    func judge(_ step: Step, before state: inout CarriedState) -> EventKind? { nil }
+    func take(fact event: TraceEvent, _ context: EventContext) {}
+
+    mutating func take(_ step: Step, as event: TraceEvent, _ context: EventContext) {
       let role = step.line.event.shownRole.map { " \($0)" } ?? ""
       told.append("\(step.line.event.position.line) \(step.kind)\(role)")
     }

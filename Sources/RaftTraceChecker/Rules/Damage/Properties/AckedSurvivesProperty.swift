@@ -20,8 +20,6 @@ extension PropertyKind {
 /// Equal indices count only for different writes, because a retry may return the index of the original. Each history is checked
 /// in its own order.
 struct AckedSurvivesProperty: FactProperty {
-  static let readsCarriedState = true
-
   private struct Log: Hashable {
     var file: FileID
     var group: GroupID

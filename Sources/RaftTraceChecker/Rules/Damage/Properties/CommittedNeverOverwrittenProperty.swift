@@ -16,13 +16,16 @@ extension PropertyKind {
 /// One server's lines suffice. A follower's commit binds only that incarnation, because its disk may still hold entries that it
 /// replaced in memory. A leader's commit also binds later incarnations, because its disk holds a prefix of its log.
 struct CommittedNeverOverwrittenProperty: FactProperty {
-  static let readsCarriedState = true
-
   private struct Committed {
     var index: LogIndex
     /// An upper bound on the terms of the entries up to the index, if known.
     var latestTerm: Term?
     var witness: Witness
+
+    /// Whether an entry has a committed index, and a higher term than any committed entry.
+    func isExceeded(by entry: LogEntry) -> Bool {
+      entry.index <= index && entry.term.value.isKnownAbove(latestTerm ?? Term(.max))
+    }
   }
 
   private var committed = SlotArray<Committed?>(nil)
@@ -76,14 +79,14 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
       }
     }
     if case .entriesAppended(let batch) = event.kind {
-      evaluate(batch.entries, event, known, replacing: context.state.log.change.replaced, &findings)
+      evaluate(batch.entries, event, known, context, &findings)
       let rewritesCommitted = (batch.entries.first?.index).mayBeAtMost(known.index)
       if rewritesCommitted, context.state.log.change.mayReplaceForgotten { findings.cannotCompare(at: event) }
     } else if let old = context.state.log.change.replaced, let listed = event.observedLog,
       event.isState(in: context.dialect)
     {
       let appended = listed.entries.filter { $0.index >= old.entry.index }
-      evaluate(appended, event, known, replacing: old, &findings)
+      findings.assuming(context.state.premises) { evaluate(appended, event, known, context, &$0) }
     }
     guard let last = event.observation.lastHeldIndex else { return }
     findings.tested()
@@ -92,22 +95,32 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
 
   /// An entry at a committed index has overwritten one if it differs from it, or has a higher term than any committed entry.
   private func evaluate(
-    _ entries: some Sequence<LogEntry>, _ event: TraceEvent, _ known: Committed, replacing old: HeldEntry?,
+    _ entries: [LogEntry], _ event: TraceEvent, _ known: Committed, _ context: EventContext,
     _ findings: inout Findings
   ) {
-    if let old, old.entry.index <= known.index,
+    guard let old = context.state.log.change.replaced, old.entry.index <= known.index,
       let new = entries.first(where: { $0.index == old.entry.index })
-    {
+    else { return evaluateTerms(of: entries, event, known, &findings) }
+    // A term that is too high needs no carried log.
+    let isProvenByTerm = event.name == .entriesAppended && entries.contains(where: known.isExceeded)
+    if isProvenByTerm, !context.state.premises.isEmpty {
+      return evaluateTerms(of: entries, event, known, &findings)
+    }
+    findings.assuming(context.state.premises) { findings in
       findings.tested()
-      return findings.violate(
+      findings.violate(
         .committedEntryLost(event.server, commitIndex: known.index, from: new.index), at: event,
         witnesses: [old.witness, known.witness, event.witness(.appended(new))].compactMap(\.self))
     }
-    guard let latest = known.latestTerm else { return }
-    for entry in entries where entry.index <= known.index {
-      guard let term = entry.term.value else { continue }
+  }
+
+  private func evaluateTerms(
+    of entries: [LogEntry], _ event: TraceEvent, _ known: Committed, _ findings: inout Findings
+  ) {
+    guard known.latestTerm != nil else { return }
+    for entry in entries where entry.index <= known.index && entry.term.isKnown {
       findings.tested()
-      guard term > latest else { continue }
+      guard known.isExceeded(by: entry) else { continue }
       return violate(entry.index, known, event.witness(.appended(entry)), event, &findings)
     }
   }

@@ -15,8 +15,6 @@ extension PropertyKind {
 ///
 /// In the tree, a branch has one leader. Checked over all elections, not only current leaders, to catch a leader that stepped down before its rival won the same term.
 struct ElectionSafetyProperty: FactProperty {
-  static let readsCarriedState = true
-
   func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
     for branch in tree.branches {
       findings.tested(branch.leaders.count)

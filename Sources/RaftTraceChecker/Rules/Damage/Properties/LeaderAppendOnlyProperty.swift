@@ -18,14 +18,14 @@ extension PropertyKind {
 /// down. A truncation without a term may follow a step down that has no line, so it waits for evidence that the term goes on. With
 /// `rollsBackAtStepDown`, the check ends when the leader steps down.
 struct LeaderAppendOnlyProperty: FactProperty {
-  static let readsCarriedState = true
-
   /// A removal that may have happened in a later term.
   private struct Suspect {
     var term: Term
     var violation: Finding
     /// Whether the server was leader, provided that no line is missing.
     var isInOffice: Bool
+    /// What that takes for granted.
+    var premises: Needs
   }
 
   private var suspects = SlotArray<Suspect?>(nil)
@@ -41,8 +41,9 @@ struct LeaderAppendOnlyProperty: FactProperty {
       let violation = violation(from: index, [event.witness(.truncated(from: index))], term, event, context)
       guard event.termAfter != term else { return report(violation, &findings) }
       let isInOffice = wasLeader(before: event, context) && context.state.log.change.removesEntries
-      return hold(Suspect(term: term, violation: violation, isInOffice: isInOffice), context)
-    case .entriesAppended(let batch): checkAppend(batch, term, event, context, &findings)
+      return hold(violation, in: term, isInOffice: isInOffice, context)
+    case .entriesAppended(let batch):
+      findings.assuming(context.state.premises) { checkAppend(batch, term, event, context, &$0) }
     default: break
     }
     if event.observation.currentTerm == .known(term) { checkState(term, event, context, &findings) }
@@ -50,11 +51,15 @@ struct LeaderAppendOnlyProperty: FactProperty {
 
   /// Only the leader of a later term can make a deposed leader remove entries.
   func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
-    guard let suspect = undecided[tree.group] else { return }
+    guard let suspect = undecided[tree.group], tree.habits.premises.isSuperset(of: suspect.premises) else {
+      return
+    }
     let isLastLeader =
       tree.habits.hasSeveralServers && tree.branches.last(where: \.isLed)?.term == suspect.term
     guard isLastLeader || tree.habits.recordsStepDowns else {
-      if !tree.habits.hasSilentStepDown { findings.openViolation = suspect.violation }
+      if !tree.habits.hasSilentStepDown {
+        findings.openViolation = suspect.violation.assuming(suspect.premises)
+      }
       return findings.retract(findings.facts, forWantOf: "when each leader steps down")
     }
     report(suspect.violation, &findings)
@@ -68,8 +73,10 @@ struct LeaderAppendOnlyProperty: FactProperty {
       && !mayStepDown
   }
 
-  private mutating func hold(_ suspect: Suspect, _ context: EventContext) {
-    let group = suspect.violation.group
+  private mutating func hold(_ violation: Finding, in term: Term, isInOffice: Bool, _ context: EventContext) {
+    let suspect = Suspect(
+      term: term, violation: violation, isInOffice: isInOffice, premises: context.state.premises)
+    let group = violation.group
     suspects[context.slot] = suspect
     if suspect.isInOffice, suspect.term > undecided[group]?.term ?? .zero { undecided[group] = suspect }
   }
@@ -80,14 +87,17 @@ struct LeaderAppendOnlyProperty: FactProperty {
     let appended: Term? =
       if case .entriesAppended(let batch) = event.kind { batch.entries.last?.term.value } else { nil }
     let hasLeft = context.state.after.office?.term != suspect.term || appended ?? .zero > suspect.term
-    let goesOn =
-      event.observation.currentTerm == .known(suspect.term) || suspect.isInOffice && appended == suspect.term
+    let statesTerm = event.observation.currentTerm == .known(suspect.term)
+    let goesOn = statesTerm || suspect.isInOffice && appended == suspect.term
     // The line of a new role may come last in the step that removed the entries.
     guard hasLeft || goesOn || event.name == .roleChanged else { return }
     if undecided[event.group]?.term == suspect.term { undecided[event.group] = nil }
     suspects[context.slot]?.isInOffice = false
-    if hasLeft || goesOn { suspects[context.slot] = nil }
-    if goesOn, !hasLeft { report(suspect.violation, &findings) }
+    let premises = statesTerm ? [] : suspect.premises
+    // A later line that states the term may still prove the removal without them.
+    let mayNeedLess = !premises.isEmpty && !suspect.violation.usesCarriedValue
+    if hasLeft || goesOn && !mayNeedLess { suspects[context.slot] = nil }
+    if goesOn, !hasLeft { findings.assuming(premises) { report(suspect.violation, &$0) } }
   }
 
   private mutating func checkAppend(
@@ -110,7 +120,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
     let violation = violation(
       from: new.index, [old.witness, event.witness(.appended(new))], term, event, context)
     guard new.term != .known(term), event.termAfter != term else { return report(violation, &findings) }
-    hold(Suspect(term: term, violation: violation, isInOffice: true), context)
+    hold(violation.assuming(context.state.premises), in: term, isInOffice: true, context)
   }
 
   private func checkState(

@@ -18,7 +18,6 @@ extension PropertyKind {
 /// An entry of an earlier term that is committed by term T must be in the log of T's leader too. Either it was committed
 /// before T, or that leader committed it, and a leader only adds entries of its own term.
 struct LeaderCompletenessProperty: FactProperty {
-  static let readsCarriedState = true
   private static let proofMaximum = 10 * Findings.violationMaximum
 
   /// The commits that imply the others, provided that all lie on one path.

@@ -16,8 +16,6 @@ extension PropertyKind {
 /// a branch has one start, which decides the terms at any distance. A table of entries has their payloads, and the two lines
 /// that make the shortest proof.
 struct LogMatchingProperty: FactProperty {
-  static let readsCarriedState = true
-
   /// What the first lines showed of an entry, and where.
   private struct Known: Archivable {
     var payload: PayloadHash?
@@ -26,6 +24,7 @@ struct LogMatchingProperty: FactProperty {
     var previousLine = Line()
     /// The line that shows the predecessor, if it is another.
     var predecessorLine: Cited<HeldEntry.Source>?
+    var isPreviousCarried = false
 
     init() {}
 
@@ -108,10 +107,12 @@ struct LogMatchingProperty: FactProperty {
         known.payload = payload
         known.payloadLine = line
       }
-      if known.previousTerm == nil, let previous {
+      let isMoreDirect = known.isPreviousCarried && !shown.isParentCarried
+      if known.previousTerm == nil || isMoreDirect, let previous {
         known.previousTerm = previous
         known.previousLine = line
         known.predecessorLine = shown.predecessor?.line
+        known.isPreviousCarried = shown.isParentCarried
       }
       return earlier
     }
@@ -125,7 +126,8 @@ struct LogMatchingProperty: FactProperty {
             witnesses: [known.payloadLine.witness(of: first), line.witness(of: entry)]))
       }
     }
-    if let previous, let earlier = known.previousTerm {
+    guard let previous, let earlier = known.previousTerm else { return }
+    findings.assuming(Needs(isCarried: known.isPreviousCarried || shown.isParentCarried)) { findings in
       findings.tested()
       if previous != earlier {
         // The other log's entry need not have the same payload.

@@ -16,8 +16,6 @@ extension PropertyKind {
 /// A server may hold the entries of term 1 with which its cluster was founded before it
 /// enters any term.
 struct LogWellFormedProperty: FactProperty {
-  static let readsCarriedState = true
-
   private var hasEnteredTerm = SlotArray<Bool>(false)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
@@ -33,9 +31,10 @@ struct LogWellFormedProperty: FactProperty {
       evaluate(EntryBatch(log.entries), after: log.base.term.value, atMost: nil, event, &findings)
     }
     if case .entriesAppended(let batch) = event.kind {
+      let predecessor = context.state.predecessor(of: batch, event)
       evaluate(
-        batch, after: context.state.predecessor(of: batch, event)?.entry.term.value, atMost: event.termAfter,
-        event, &findings)
+        batch, after: predecessor?.entry.term.value, isCarried: predecessor?.isTermCarried == true,
+        atMost: event.termAfter, event, &findings)
       checkGap(batch, event, &findings)
     } else if let message = event.message, case .appendEntriesRequest(let request) = message.body {
       evaluate(
@@ -55,8 +54,8 @@ struct LogWellFormedProperty: FactProperty {
   }
 
   private func evaluate(
-    _ batch: EntryBatch, after prevTerm: Term?, atMost currentTerm: Term?, _ event: TraceEvent,
-    _ findings: inout Findings
+    _ batch: EntryBatch, after prevTerm: Term?, isCarried: Bool = false, atMost currentTerm: Term?,
+    _ event: TraceEvent, _ findings: inout Findings
   ) {
     // The entries of a request need not be in the server's log.
     func witness(_ ofOwnLog: Statement) -> Witness {
@@ -81,9 +80,11 @@ struct LogWellFormedProperty: FactProperty {
       }
       findings.tested()
       if let previousTerm, term < previousTerm {
-        findings.violate(
-          .entryTermFalls(event.server, entry, after: previousTerm), at: event,
-          witnesses: [witness(.entryFollows(entry, prevTerm: previousTerm))])
+        findings.assuming(Needs(isCarried: isCarried && entry == batch.entries.first)) {
+          $0.violate(
+            .entryTermFalls(event.server, entry, after: previousTerm), at: event,
+            witnesses: [witness(.entryFollows(entry, prevTerm: previousTerm))])
+        }
       }
       if let currentTerm, term > currentTerm {
         violateAhead(term, currentTerm, witness(.appended(entry)), event, &findings)

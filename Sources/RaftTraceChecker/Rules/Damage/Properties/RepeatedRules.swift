@@ -31,7 +31,7 @@ extension PropertyKind {
       That voter rejects a candidate with an older last term, or with the same last term and a shorter log. Every later \
       leader therefore has the entry.
       """,
-    needs: ["both logs' last entries at a granted vote"], readsCarriedState: true)
+    needs: ["both logs' last entries at a granted vote"])
 
   public static let campaignWellFormed = PropertyKind(
     invariant: "CampaignWellFormed", repeating: [.candidateRaisesTerm],
@@ -47,7 +47,7 @@ extension PropertyKind {
       An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
       (Figure 8). It is committed only when a later entry from the leader's current term is committed.
       """,
-    needs: ["the term of an entry that a leader commits"], readsCarriedState: true)
+    needs: ["the term of an entry that a leader commits"])
 
   public static let commitMonotonic = PropertyKind(
     invariant: "CommitMonotonic", repeating: [.commitDoesNotFall],

@@ -15,20 +15,21 @@ extension PropertyKind {
 /// Commits and snapshots count as well as applies. In the tree, all committed entries lie on one path, which decides their terms at
 /// any distance. A table of indices has their payloads, and the two lines that make the shortest proof.
 struct StateMachineSafetyProperty: FactProperty {
-  static let readsCarriedState = true
-
   /// What was first shown of the entry at an index: its term and its payload, each with the line that showed it.
   private struct Committed: Archivable {
     struct Form: Hashable {
       let term: Observed<Term>
       /// How many entries after this one the line commits; nil if it applies the entry.
       let lead: UInt64?
+      let isTermCarried: Bool
+      let isPayloadCarried: Bool
     }
 
     var term: Shown?
     var payload: Shown?
-    /// True once a different entry was shown there: each index is reported once.
+    /// Whether a different entry was shown there, and whether without a carried value; each is reported once.
     var isContested = false
+    var isContestedAsStated = false
 
     init() {}
 
@@ -36,24 +37,49 @@ struct StateMachineSafetyProperty: FactProperty {
       let (digest, form) = archived.value
       let entry = LogEntry(index: index, term: form.term, payload: .known(digest))
       let line = Cited(form.lead.map { index.adding($0) }, at: archived.position, of: archived.server)
-      payload = Shown(entry: entry, line: line)
+      payload = Shown(
+        entry: entry, line: line, isTermCarried: form.isTermCarried, isPayloadCarried: form.isPayloadCarried)
     }
 
     /// The tree has the term, so only the payload is kept.
     var archived: Cited<(digest: PayloadHash, form: Form)>? {
       guard let payload, let digest = payload.entry.payload.value else { return nil }
       let lead = payload.line.value.map { $0.rawValue - payload.entry.index.rawValue }
-      let form = Form(term: payload.entry.term, lead: lead)
+      let form = Form(
+        term: payload.entry.term, lead: lead, isTermCarried: payload.isTermCarried,
+        isPayloadCarried: payload.isPayloadCarried)
       return Cited((digest, form), at: payload.line.position, of: payload.line.server)
     }
 
-    /// The line that shows another term or another payload than the entry has.
-    func rival(of entry: LogEntry) -> Shown? {
-      if let term, !term.entry.term.agrees(with: entry.term) { return term }
-      if let payload, !payload.entry.payload.agrees(with: entry.payload) { return payload }
-      return nil
+    /// Keeps the first term and the first payload, but a stated one in the place of a carried one.
+    ///
+    /// - Returns: the line that contradicts the new one, unless that is reported already.
+    mutating func add(_ now: Shown) -> Rival? {
+      let rival = rival(of: now)
+      let hasBetterTerm = term.map { $0.isTermCarried && !now.isTermCarried } ?? true
+      let hasBetterPayload = payload.map { $0.isPayloadCarried && !now.isPayloadCarried } ?? true
+      if hasBetterTerm, now.entry.term.isKnown { term = now }
+      if hasBetterPayload, now.entry.payload.isKnown { payload = now }
+      guard let rival, !(rival.isCarried ? isContested : isContestedAsStated) else { return nil }
+      isContested = true
+      isContestedAsStated = !rival.isCarried
+      return rival
+    }
+
+    /// The line that shows another term or another payload than a new one does.
+    private func rival(of now: Shown) -> Rival? {
+      var found: Rival?
+      if let term, !term.entry.term.agrees(with: now.entry.term) {
+        found = (term, term.isTermCarried || now.isTermCarried)
+      }
+      guard let payload, !payload.entry.payload.agrees(with: now.entry.payload) else { return found }
+      let isCarried = payload.isPayloadCarried || now.isPayloadCarried
+      let isBetter = found.map { $0.isCarried && !isCarried } ?? true
+      return isBetter ? (payload, isCarried) : found
     }
   }
+
+  private typealias Rival = (line: Shown, isCarried: Bool)
 
   /// A line that shows an entry to be committed.
   private struct Shown {
@@ -63,6 +89,21 @@ struct StateMachineSafetyProperty: FactProperty {
     /// The line that shows the entry, if this one does not.
     var origin: Cited<HeldEntry.Source>?
     var statesTerm = false
+    var isTermCarried = false
+    var isPayloadCarried = false
+
+    /// Whether its line states neither the term nor the payload.
+    var isCarried: Bool {
+      (isTermCarried || !entry.term.isKnown) && (isPayloadCarried || !entry.payload.isKnown)
+    }
+
+    /// The line without its carried values.
+    var stated: Shown {
+      var shown = self
+      if isTermCarried { shown.entry.term = .unknown }
+      if isPayloadCarried { shown.entry.payload = .unknown }
+      return shown
+    }
 
     func proof(against other: LogEntry) -> [Witness] {
       guard let index = line.value else {
@@ -128,6 +169,8 @@ struct StateMachineSafetyProperty: FactProperty {
     shown.entry = LogEntry(
       index: entry.index, term: entry.term.or(held.entry.term), payload: held.entry.payload)
     shown.origin = held.line
+    shown.isTermCarried = held.isTermCarried && !entry.term.isKnown
+    shown.isPayloadCarried = held.isPayloadCarried
     return shown
   }
 
@@ -147,9 +190,13 @@ struct StateMachineSafetyProperty: FactProperty {
         continue
       }
       if let held, held.entry.payload.isKnown {
-        note(
-          Shown(entry: held.entry, line: Cited(last, by: event), origin: held.line), event, context, &findings
-        )
+        let shown = Shown(
+          entry: held.entry, line: Cited(last, by: event), origin: held.line,
+          isTermCarried: held.isTermCarried,
+          isPayloadCarried: held.isPayloadCarried)
+        findings.assuming(Needs(isCarried: shown.isCarried)) { findings in
+          if !findings.hasViolation(in: event.group) { note(shown, event, context, &findings) }
+        }
       }
       index = index.previous
     }
@@ -193,22 +240,18 @@ struct StateMachineSafetyProperty: FactProperty {
   ) {
     let entry = now.entry
     guard entry.term.isKnown || entry.payload.isKnown, entry.index > .zero else { return }
-    findings.tested()
+    findings.assuming(Needs(isCarried: now.isCarried)) { $0.tested() }
     let key = GroupIndex(group: context.group, index: entry.index)
     if entry.payload.isKnown, committed.mayHaveForgotten(key) { findings.cannotCompare(at: event) }
-    let rival: Shown? = committed.update(key, initial: Committed()) { known in
-      let rival = known.rival(of: entry)
-      if known.term == nil, entry.term.isKnown { known.term = now }
-      if known.payload == nil, entry.payload.isKnown { known.payload = now }
-      guard rival != nil, !known.isContested else { return nil }
-      known.isContested = true
-      return rival
+    guard let (rival, isCarried) = committed.update(key, initial: Committed(), { $0.add(now) }) else {
+      return
     }
-    guard let rival else { return }
-    findings.violate(
-      Finding(
-        property: .stateMachineSafety, group: event.group,
-        clash: .differentEntriesCommitted(entry.index, rival.entry, entry),
-        witnesses: rival.proof(against: entry) + now.proof(against: rival.entry)))
+    let first = isCarried ? rival : rival.stated
+    let second = isCarried ? now : now.stated
+    let violation = Finding(
+      property: .stateMachineSafety, group: event.group,
+      clash: .differentEntriesCommitted(entry.index, first.entry, second.entry),
+      witnesses: first.proof(against: second.entry) + second.proof(against: first.entry))
+    findings.violate(violation.assuming(Needs(isCarried: isCarried)))
   }
 }

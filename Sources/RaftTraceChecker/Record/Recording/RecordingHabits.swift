@@ -12,6 +12,10 @@ struct RecordingHabits: Sendable {
   private(set) var followersAppend = false
   private var firstServer: ServerID?
   private(set) var hasSeveralServers = false
+  /// The first server that appended an entry of each term, until a second one has.
+  private var appenders: [Term: ServerID] = [:]
+  /// What the values that were carried in this group take for granted.
+  private(set) var premises: Needs = []
   /// The first line of a complete trace with an entry that no line appended.
   private(set) var unexplainedEntry: UnusedEvidence?
   // These are about sources that are read as written.
@@ -50,14 +54,23 @@ struct RecordingHabits: Sendable {
     return showsMessages || omitsAllFollowers || violation.witnesses.contains(where: shownOmissions.covers)
   }
 
-  mutating func noteFollowersAppend() { followersAppend = true }
+  /// What holds of the group whatever lines are missing.
+  var stated: RecordingHabits {
+    var habits = RecordingHabits()
+    habits.showsCommits = showsCommits
+    return habits
+  }
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
     if !showsCommits {
       showsCommits =
         event.shownCommit != nil || event.committedEntry != nil || event.message?.body.commit != nil
     }
+    if !followersAppend, case .entriesAppended(let batch) = event.kind {
+      noteAppender(of: batch, event.server)
+    }
     guard context.state.isWhole else { return }
+    premises.formUnion(context.state.premises)
     if context.dialect.summarizesAppends { followersAppend = true }
     firstServer = firstServer ?? event.server
     if event.server != firstServer { hasSeveralServers = true }
@@ -88,13 +101,23 @@ struct RecordingHabits: Sendable {
     if firstAppend == nil, context.dialect.needs[.everyChange] == .suggested {
       firstAppend = UnusedEvidence(.omittedFollowers, server: event.server, at: event.position)
     }
-    // A server whose role is unknown may be a leader. The tree can tell, but only if the entries have terms.
+    // A server whose role is unknown may be a leader. `appenders` can tell, but only if the entries have terms.
     let hasTerms = batch.entries.first?.term.isKnown == true
     if context.state.after.role.map({ $0 != .leader }) ?? !hasTerms { followersAppend = true }
     guard let first = batch.entries.first, first.index == LogIndex(1),
       let led = context.state.ledTerm(after: event)
     else { return }
     if first.term.agrees(with: .known(led)) { firstEntry = firstEntry ?? event.position }
+  }
+
+  /// Of two servers that append entries of one term, one is a follower.
+  private mutating func noteAppender(of batch: EntryBatch, _ server: ServerID) {
+    for entry in batch.entries where entry.index > .zero {
+      guard let term = entry.term.value, term > .zero else { continue }
+      let first = appenders.updateValue(server, forKey: term)
+      if first.isKnownToDiffer(from: server) { followersAppend = true }
+    }
+    if followersAppend { appenders = [:] }
   }
 
   private mutating func noteStepDown(into term: Term?, _ context: EventContext) {
