@@ -1,12 +1,16 @@
 extension InputDoubts {
   /// The doubts about a file that has been read.
-  init(of number: Int, in input: TraceInput) {
+  ///
+  /// - Parameter isForConversion: whether a later check may trust a guess that this reading does not.
+  init(of number: Int, in input: TraceInput, isForConversion: Bool = false) {
     self.init()
     let file = input.files[number]
     let source = input.sources[number]
     if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
     separateScopes = input.aliases.separateScopes
-    if file.format.isPrinted { considerPrints(file, in: input) }
+    if file.format.isPrinted {
+      considerPrints(file, in: input, trustsGuess: isForConversion || input.options.trustsGuess)
+    }
     guard let mapping = file.format.mapping else {
       if !source.convertedOrder.doubts.isEmpty { placesOfLogs[number] = source.convertedOrder.doubts.places }
       return
@@ -25,9 +29,17 @@ extension InputDoubts {
 }
 
 extension InputDoubts {
+  /// What a converted trace stores of the doubts.
+  var storedItems: [TraceItem] {
+    let notes = unread.filter { $0.lines.firstCause != .lostInConversion }.map {
+      TraceItem.note(.unreadElection(location: "\($0.file):\($0.lines.firstLine)"))
+    }
+    return notes + (lacksVotes == true ? [.declaration(denied: .everyVote)] : [])
+  }
+
   /// Withholds CONFORMS over what a program's prints show and the reader did not check.
-  fileprivate mutating func considerPrints(_ file: TraceInput.File, in input: TraceInput) {
-    let givesVerdict = input.options.trustsGuess || file.format.mapping?.dialect.isGuess != true
+  fileprivate mutating func considerPrints(_ file: TraceInput.File, in input: TraceInput, trustsGuess: Bool) {
+    let givesVerdict = trustsGuess || file.format.mapping?.dialect.isGuess != true
     if givesVerdict, let line = file.tally.tests.lineOfDamage {
       note(.reportedDamage, at: line, of: file.name)
     }

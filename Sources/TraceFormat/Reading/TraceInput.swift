@@ -466,9 +466,7 @@ public struct TraceInput {
       batch.doubts = InputDoubts(of: next, in: self)
       files[next].logs = keptLogs(of: next)
       for item in closingItems(of: next, in: batch.dialect) { tell(item, in: &batch) }
-    }
-    for (name, lines) in batch.doubts.unread where lines.firstCause != .lostInConversion {
-      batch.items.append(.note(.unreadElection(location: "\(name):\(lines.firstLine)")))
+      batch.items += InputDoubts(of: next, in: self, isForConversion: true).storedItems
     }
     sources[next].progress.advance(past: events.span.extracting(start...))
     symbols.logOwners.note(events[start...])

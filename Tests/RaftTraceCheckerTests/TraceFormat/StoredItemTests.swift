@@ -72,6 +72,20 @@ struct StoredItemTests {
     return answer.verdict
   }
 
+  @Test func `A guess keeps its doubts for a check that trusts it`() throws {
+    let lines = (1...2).map {
+      "S\($0) T\($0) became candidate\nS\($0) T\($0) voted for S\($0)\nS\($0) T\($0) became leader\n"
+    }
+    var original = TextFiles(lines.joined(), name: "run.log")
+    var converted = try original.converted()
+    original.options.trustsGuess = true
+    converted.options.trustsGuess = true
+    for report in [try original.check().report, try converted.check().report] {
+      #expect(report.verdict == .inconclusive)
+      #expect(report.status(.oneVotePerTerm) == .notObservable)
+    }
+  }
+
   @Test func `Each item is read as it was written`() throws {
     let symbols = TraceSymbols()
     let group = symbols.group("test 2")
@@ -91,7 +105,8 @@ struct StoredItemTests {
     ]
     let others: [TraceItem] = [
       .declaration(
-        granted: [.everyStep, .voters], denied: [.order, .lastLines, .wording, .configurations, .everyLog]),
+        granted: [.everyStep, .voters],
+        denied: [.order, .lastLines, .wording, .configurations, .everyLog, .everyVote]),
       .gap(source: 0, location: "a.log:5"),
     ]
     let written = others + notes.map(TraceItem.note)
