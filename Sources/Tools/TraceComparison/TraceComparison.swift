@@ -35,9 +35,7 @@ package struct TraceComparison {
     var shownEvents = Sides<Set<EventName>>(a: [], b: [])
     // An alignment is large, and a store of many groups has one for each server of each.
     var diverging: [ServerAlignment] = []
-    let form = ChangeForm(sides, ignoring: options.ignoredEvents)
-    report.joinedSide = form?.side
-    let pairs = HistoryPair.all(sides, pairing).map { joined($0, form, translations) }
+    let pairs = HistoryPair.all(sides, pairing)
     report.servers.reserveCapacity(pairs.count)
     for (number, pair) in pairs.enumerated() {
       var server = ServerAlignment(
@@ -64,18 +62,6 @@ package struct TraceComparison {
     order(diverging, translations, &report)
     report.verdict = verdict(report)
     return report
-  }
-
-  /// The histories in one form: if only one trace records changes, these become the states that they lead to.
-  private func joined(_ pair: HistoryPair, _ form: ChangeForm?, _ translations: Sides<SideTranslation>)
-    -> HistoryPair
-  {
-    guard let form, let a = pair.a, let b = pair.b else { return pair }
-    var histories = Sides(a: a, b: b)
-    let changes = JoinedChanges(
-      histories, form, translations, symbols: sides[form.side].symbols, fields: fields)
-    histories[form.side] = changes.history()
-    return HistoryPair(a: histories.a, b: histories.b)
   }
 
   private var comparesPayloads: Bool {

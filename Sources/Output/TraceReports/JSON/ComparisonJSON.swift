@@ -134,7 +134,6 @@ package struct ComparisonJSON {
     if !report.partlyComparedFields.isEmpty {
       writer.member("partlyComparedFields", report.partlyComparedFields)
     }
-    writer.member("changesAsStates", report.joinedSide?.rawValue.lowercased())
     writer.member("comparesPayloads", report.payloadsAreCompared)
     writer.member("pairsByOrder", report.isPairedByOrder)
     write(report.eventsWithoutRoom, as: "eventsWithoutRoom", to: &writer)

@@ -56,16 +56,12 @@ package struct FieldSet: Hashable, Sendable, BitwiseCopyable, ExpressibleByArray
 
   package mutating func insert(_ field: ComparedField) { bits |= field.bit }
   package func contains(_ field: ComparedField) -> Bool { bits & field.bit != 0 }
-  var isEmpty: Bool { bits == 0 }
   func union(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits | other.bits) }
   func intersection(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits & other.bits) }
   func subtracting(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits & ~other.bits) }
 
   /// In the order of their declaration.
-  package var fields: [ComparedField] {
-    let rests = sequence(first: bits) { $0 & ($0 &- 1) }.prefix { $0 != 0 }
-    return rests.compactMap { ComparedField(rawValue: UInt8($0.trailingZeroBitCount)) }
-  }
+  package var fields: [ComparedField] { ComparedField.allCases.filter(contains) }
 
   /// The names of the fields, each once.
   var names: [String] { fields.map(\.name).uniqued }

@@ -33,8 +33,6 @@ package struct ComparisonReport: Sendable {
   package internal(set) var payloadsAreCompared = false
   /// Whether both sides show payloads, or other values that each run generates.
   package internal(set) var payloadsAreShown = false
-  /// The trace whose changes were compared by the states that they lead to, because the other has only states.
-  package internal(set) var joinedSide: ComparedSide?
   /// Whether servers without a common name were paired in the order of their names.
   package internal(set) var isPairedByOrder = false
 

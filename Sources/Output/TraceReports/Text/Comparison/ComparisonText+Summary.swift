@@ -5,11 +5,6 @@ import TraceWording
 extension ComparisonText {
   /// Writes what was and was not compared.
   package func writeSummary(to page: inout TextPage) {
-    if let side = report.joinedSide {
-      page.paragraph(
-        "\(side.other.rawValue) has only states, so the changes in \(side.rawValue) were compared by the states that they lead to",
-        hanging: 2)
-    }
     writeLeftOut(to: &page)
     writeFields(to: &page)
     for side in ComparedSide.allCases where report.eventsWithoutRoom[side] > 0 {

@@ -54,7 +54,7 @@ package struct ComparisonText {
       report.ownFields.a + report.ownFields.b + report.partlyComparedFields + report.ignoredFields
     let omitsEvents = !report.leftOut.isEmpty || report.eventsWithoutRoom != Sides(a: 0, b: 0)
     let omitsPayloads = report.payloadsAreShown && !report.payloadsAreCompared
-    return omittedFields.isEmpty && !omitsEvents && !omitsPayloads && report.joinedSide == nil
+    return omittedFields.isEmpty && !omitsEvents && !omitsPayloads
   }
 
   private func writeNotComparable(to page: inout TextPage) {

@@ -155,19 +155,7 @@ struct StateForms {
     return ByteSource(bytes: writer?.takeBytes() ?? [], name: "converted.ndjson")
   }
 
-  /// A native trace in which each line has one change, and no other value than the term.
-  var bareChanges: [String] {
-    var latest: [String: State] = [:]
-    return states.flatMap { state in
-      let earlier = latest.updateValue(state, forKey: state.server)
-      guard let earlier, !state.isStart, earlier.snapshotIndex == state.snapshotIndex else {
-        return [state.whole]
-      }
-      return state.bareChanges(after: earlier)
-    }
-  }
-
-  func lines(as form: Form) -> [String] {
+  private func lines(as form: Form) -> [String] {
     var latest: [String: State] = [:]
     return states.map { state in
       let earlier = latest.updateValue(state, forKey: state.server)
@@ -233,17 +221,6 @@ extension StateForms.State {
     }
     if commit > earlier.commit { events.append(#""committed","index":\#(commit)"#) }
     return events.map { #"{"server":"\#(server)","event":\#($0),"after":{"currentTerm":\#(term)}}"# }
-  }
-
-  fileprivate func bareChanges(after earlier: Self) -> [String] {
-    let kept = zip(earlier.log, log).prefix { $0 == $1 }.count
-    var events: [String] = []
-    if kept < earlier.log.count { events.append(#""logTruncated","index":\#(snapshotIndex + kept + 1)"#) }
-    for place in log.indices.dropFirst(kept) {
-      events.append(
-        #""entriesAppended","entries":[{"index":\#(snapshotIndex + place + 1),"term":\#(log[place])}]"#)
-    }
-    return actions(after: earlier) + events.map { #"{"server":"\#(server)","event":\#($0)}"# }
   }
 
   fileprivate func change(from earlier: [Int]) -> String {
