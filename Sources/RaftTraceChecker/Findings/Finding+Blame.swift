@@ -35,8 +35,17 @@ extension Finding {
   /// Whether two violations of one property are proofs of the same thing.
   func isTwin(of other: Finding) -> Bool {
     guard group == other.group else { return false }
-    if case .differentEntriesCommitted(let index, _, _) = clash, index == other.clash.index { return true }
-    return clash == other.clash || sharesStep(with: other)
+    return switch (clash, other.clash) {
+    case (.twoLeaders(_, _, let a), .twoLeaders(_, _, let b)): a == b
+    case (.predecessorsDiffer(let a, _, _), .predecessorsDiffer(let b, _, _)): a == b
+    case (.differentEntriesCommitted(let a, _, _), .differentEntriesCommitted(let b, _, _)): a == b
+    case (
+      .leaderLacksCommitted(let a, let led, _, _, _, _), .leaderLacksCommitted(let b, let term, _, _, _, _)
+    ):
+      a == b && led == term
+    case (.acknowledgedWriteOverwritten(_, _, let a), .acknowledgedWriteOverwritten(_, _, let b)): a == b
+    default: clash == other.clash
+    }
   }
 
   /// Whether both are about the same step of one server.

@@ -3,7 +3,7 @@
 /// Each finding that proves nothing gets the need that the recording does not grant; the extensions beside this file know those
 /// needs. `report` lists the others, sets aside what is allowed, caps the rest, and decides.
 struct Ruling {
-  /// Without these, a finding is a misreading, which leaves no property in doubt.
+  /// Without these, a finding is a misreading, which by itself leaves no property in doubt.
   private static let readings: Needs = [.distinctNames, .wording, .everyChange]
 
   let symbols: TraceSymbols

@@ -55,7 +55,7 @@ package struct InconclusiveReason {
     } else if case .undecidedRestart(let restart, _)? = report.reservation, restart.kind == .rerun {
       self.init(
         rerun: restart, report.gravestDoubt, report.recording, context)
-    } else if let reservation = report.reservation {
+    } else if let reservation = report.reservation, !report.isConvertedGuess {
       self.init(reservation, report.recording, context)
     } else if report.suspicion != nil, let doubt = report.decisiveDoubt,
       let story = RunStory(report, context: context)
@@ -486,6 +486,16 @@ extension InconclusiveReason {
     json.member("explanation", explanation())
     json.member("file", place?.file)
     json.member("line", place?.line)
+  }
+}
+
+extension CheckReport {
+  /// Whether the conversion of an untrusted guess has doubts, which may only be those of a check that trusts it.
+  fileprivate var isConvertedGuess: Bool {
+    guard isGuess, guess != .trusted, case .unreadElectionLines(_, _, let lines)? = reservation else {
+      return false
+    }
+    return lines.firstCause == .lostInConversion
   }
 }
 

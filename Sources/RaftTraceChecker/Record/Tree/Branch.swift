@@ -46,7 +46,7 @@ struct Branch {
     var branch = self
     branch.shownLeaders = shownLeaders.stated
     branch.shownEntries = shownEntries.stated
-    for i in candidates.indices { branch.candidates[i].firstOwn = candidates[i].firstOwn?.stated }
+    branch.candidates = candidates.map(\.stated)
     return branch
   }
 

@@ -111,7 +111,7 @@ struct BranchReader {
         hasUntouchedLog: event.isElection && context.state.isWhole && context.state.log.isBlank,
         isCarried: isCarried))
     if !context.dialect.divergences.isDisjoint(with: Self.rollbacks) {
-      tree[term][leader].mayHaveRolledBack = true
+      tree[term][leader].noteRollback(isCarried: false)
     }
     guard leader == event.server, let last = context.state.log.last,
       last.entry.term.value ?? .zero < term,
@@ -124,9 +124,10 @@ struct BranchReader {
     let replaces = event.name == .entriesAppended && context.state.log.change.replaced != nil
     guard replaces || event.name == .logTruncated, let term = context.state.after.office?.term else { return }
     let isInOffice = context.state.ledTerm(after: event) != nil
-    if isInOffice || tree[term][event.server].firstOwn == nil {
-      tree[term][event.server].mayHaveRolledBack = true
-    }
+    let hasNoOwnEntry = tree[term][event.server].firstOwn == nil
+    guard isInOffice || hasNoOwnEntry else { return }
+    let isStated = !replaces && (event.termAfter == term || hasNoOwnEntry)
+    tree[term][event.server].noteRollback(isCarried: !isStated && !context.state.premises.isEmpty)
   }
 
   private func add(_ shown: ShownEntry, _ context: EventContext, _ tree: inout EntryTree) {
@@ -160,7 +161,9 @@ struct BranchReader {
 extension Candidate {
   fileprivate mutating func noteOwn(_ shown: ShownEntry) {
     let known = firstOwn?.entry.index ?? LogIndex(.max)
-    let addsParent = shown.entry.index == known && firstOwn?.parent == nil && shown.parent != nil
+    let hasBetterParent =
+      firstOwn?.parent == nil || firstOwn?.isParentCarried == true && !shown.isParentCarried
+    let addsParent = shown.entry.index == known && shown.parent != nil && hasBetterParent
     if shown.entry.index < known || addsParent { firstOwn = shown }
   }
 

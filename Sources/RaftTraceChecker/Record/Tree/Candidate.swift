@@ -16,7 +16,24 @@ struct Candidate {
   /// The first entry that it created as leader.
   var firstOwn: ShownEntry?
   /// Whether its log may have lost entries between its campaign and its first own entry.
-  var mayHaveRolledBack = false
+  private(set) var mayHaveRolledBack = false
+  /// Whether the lines show that without a carried value.
+  private var statesRollback = false
+
+  init(server: ServerID) { self.server = server }
+
+  /// What is known of it without a carried value; `logs` leaves out the carried log by itself.
+  var stated: Candidate {
+    var candidate = self
+    candidate.firstOwn = firstOwn?.stated
+    candidate.mayHaveRolledBack = statesRollback
+    return candidate
+  }
+
+  mutating func noteRollback(isCarried: Bool) {
+    mayHaveRolledBack = true
+    if !isCarried { statesRollback = true }
+  }
 
   /// The accounts of the log at its election, the most direct first.
   func logs(in branch: Branch, carriesLogs: Bool) -> [ElectedLog] {

@@ -7,8 +7,8 @@
 /// It runs for every event. A bound that is too low would demand the entry of a leader that may lack it, which is a false alarm; one that
 /// is too high only checks less. `EntryTreeTests` and `LeaderCompletenessTests` test it.
 struct CommitReader {
-  /// The commits that wait for a bound: the highest, and the highest whose entry is known.
-  @Indirect private var unbounded: (highest: Commit?, known: Commit?) = (nil, nil)
+  /// The commits that wait for a bound: the highest, the highest whose entry is known, and the highest whose line states that entry.
+  @Indirect private var unbounded: (highest: Commit?, known: Commit?, stated: Commit?) = (nil, nil, nil)
   private var highestTerm = Term.zero
   /// The term that the server has lost, and its last index then; it may know such a commit from that term.
   @Indirect private var lostTerm: (term: Term, through: LogIndex)?
@@ -68,7 +68,7 @@ struct CommitReader {
   // MARK: - Restarts and snapshots
 
   private mutating func restart(_ event: TraceEvent) {
-    if unbounded.highest != nil { unbounded = (nil, nil) }
+    if unbounded.highest != nil { unbounded = (nil, nil, nil) }
     latestState = nil
     leadsMessageTerm = false
     noteLostTerm(event)
@@ -183,6 +183,7 @@ struct CommitReader {
       if commit.sort.place != .unknown { tree.add(commit) }
       if commit.index > unbounded.highest?.index ?? .zero { unbounded.highest = commit }
       if commit.ownTerm != nil, commit.index > unbounded.known?.index ?? .zero { unbounded.known = commit }
+      if commit.statesOwnTerm, commit.index > unbounded.stated?.index ?? .zero { unbounded.stated = commit }
       return
     }
     var commit = commit
@@ -196,6 +197,7 @@ struct CommitReader {
     guard unbounded.highest != nil else { return }
     if let commit = unbounded.highest.take() { add(commit, shownIn: term, &tree) }
     if let commit = unbounded.known.take() { add(commit, shownIn: term, &tree) }
+    if let commit = unbounded.stated.take() { add(commit, shownIn: term, &tree) }
   }
 
   // MARK: - Commits in messages

@@ -121,6 +121,9 @@ struct Commit {
 
   var isCarried: Bool { isBoundCarried || statedEntry != nil }
 
+  /// Whether the entry's term is known without a carried value.
+  var statesOwnTerm: Bool { if case .onBranch = statedEntry?.place ?? sort.place { true } else { false } }
+
   /// The commit without its carried values; nil if it then says nothing.
   fileprivate var stated: Commit? {
     guard !isBoundCarried, let statedEntry, statedEntry.place != .unknown || sort.bound != nil else {

@@ -20,7 +20,6 @@ protocol FactProperty: SendableMetatype {
 }
 
 extension FactProperty {
-
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {}
 
   func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {}

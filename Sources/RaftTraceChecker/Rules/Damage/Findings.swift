@@ -81,7 +81,10 @@ struct Findings {
   mutating func violate(_ violation: @autoclosure () -> Finding) {
     // What clients saw is neither void nor allowed, and its proof is costly.
     if property.isAboutClients, violationCount >= Self.violationMaximum { return countAnother() }
-    let violation = violation().assuming(premises)
+    list(violation().assuming(premises))
+  }
+
+  private mutating func list(_ violation: Finding) {
     violatedGroups.insert(violation.group)
     if !violation.usesCarriedValue { provenGroups.insert(violation.group) }
     violationCount += 1 + violation.unlistedCount
@@ -124,7 +127,7 @@ struct Findings {
 extension Findings {
   var hasAssumption: Bool { violations.contains(where: \.usesCarriedValue) }
 
-  /// The findings without the checks that used a carried value.
+  /// The findings without the checks that needed a carried value.
   var stated: Findings {
     var findings = replacingViolations(by: violations.filter { !$0.usesCarriedValue })
     findings.facts -= carriedFacts
@@ -143,8 +146,9 @@ extension Findings {
     if let doubt, !isRefuted(doubt) { findings.doubt = findings.doubt ?? doubt }
     findings.openViolation = openViolation
     guard !isReplaced else { return findings }
+    let proofs = Dictionary(grouping: stated.violations, by: \.group)
     let preferred = violations.map {
-      $0.usesCarriedValue ? stated.violations.first(where: $0.isTwin) ?? $0 : $0
+      $0.usesCarriedValue ? proofs[$0.group]?.first(where: $0.isTwin) ?? $0 : $0
     }
     return findings.replacingViolations(by: (preferred + stated.violations).uniqued)
   }
@@ -155,7 +159,7 @@ extension Findings {
     findings.violationCount = 0
     findings.violatedGroups = []
     findings.provenGroups = []
-    for violation in others { findings.violate(violation) }
+    for violation in others { findings.list(violation) }
     return findings
   }
 }

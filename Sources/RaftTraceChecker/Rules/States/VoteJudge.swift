@@ -96,7 +96,9 @@ struct VoteJudge {
       }
   }
 
+  /// Only a complete and ordered trace shows that; in any other, the entry itself suggests an earlier election.
   private func precedesElection(of candidate: ServerID) -> Bool {
+    guard judge.record.kinds.isComplete, judge.record.kinds.isOrdered else { return false }
     guard let office = judge.record.office(of: candidate, in: step.after.term) else { return false }
     return step.precedes(office.election)
   }
