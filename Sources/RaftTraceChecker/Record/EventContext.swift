@@ -1,10 +1,10 @@
 /// The context that a property receives with each event.
 package struct EventContext {
-  private static let blank = CarriedState()
+  private static let blank = Indirect(wrappedValue: CarriedState())
   /// The index into per-server state: a dense number for the lines of one server in one group and file.
   package let slot: Int
-  /// A copy for each event would be costly, so a context must not outlive the call that receives it.
-  private let carried: UnsafePointer<CarriedState>
+  /// Shared with the `Stepper`, which has to copy it if a context outlives the call that receives it.
+  private let carried: Indirect<CarriedState>
   /// The assumptions about the event's source.
   package let dialect: SourceDialect
 
@@ -13,7 +13,7 @@ package struct EventContext {
   package let symbols: TraceSymbols
 
   package init(
-    slot: Int, state: UnsafePointer<CarriedState>, dialect: SourceDialect, group: Int, symbols: TraceSymbols
+    slot: Int, state: Indirect<CarriedState>, dialect: SourceDialect, group: Int, symbols: TraceSymbols
   ) {
     self.slot = slot
     carried = state
@@ -24,16 +24,14 @@ package struct EventContext {
 
   /// The state of the event's server, before and after the event.
   package var state: CarriedState {
-    @inline(__always) unsafeAddress { carried }
+    @inline(__always) _read { yield carried.wrappedValue }
   }
 
   /// Runs `body` with the context of a client's event, which has no state.
   package static func ofClient(
     in group: GroupID, dialect: SourceDialect, symbols: TraceSymbols, _ body: (EventContext) -> Void
   ) {
-    withUnsafePointer(to: blank) {
-      body(EventContext(slot: 0, state: $0, dialect: dialect, group: Int(group.rawValue), symbols: symbols))
-    }
+    body(EventContext(slot: 0, state: blank, dialect: dialect, group: Int(group.rawValue), symbols: symbols))
   }
 }
 

@@ -1,9 +1,9 @@
 /// Applies each step to the state of its server.
 extension Stepper {
   mutating func advance(by step: Step, passingTo consumer: inout some StepConsumer) {
-    state.select(step.slot)
-    changes.prepare(&state, for: step.line)
-    let correction = consumer.judge(step, before: &state)
+    states.wrappedValue.select(step.slot)
+    changes.prepare(&states.wrappedValue, for: step.line)
+    let correction = consumer.judge(step, before: &states.wrappedValue)
     switch (step.kind, correction) {
     case (.reportedVote, nil): break
     case (.possibleRestart, _): follow(step.line.event.unseenStart, in: step, passingTo: &consumer)
@@ -19,25 +19,25 @@ extension Stepper {
     _ event: TraceEvent, in step: Step, passingTo consumer: inout some StepConsumer
   ) {
     if let vote = step.earlierVote { show(vote.event, in: step, to: &consumer) }
-    if state.isWhole, changes.showsEmptyLogs(before: event) { state.log.beginEmpty() }
-    state.follow(event, dialect: step.line.dialect)
+    if states.wrappedValue.isWhole, changes.showsEmptyLogs(before: event) {
+      states.wrappedValue.log.beginEmpty()
+    }
+    states.wrappedValue.follow(event, dialect: step.line.dialect)
     withContext(of: event, in: step) { consumer.take(step, as: event, $0) }
   }
 
   private mutating func show(_ fact: TraceEvent, in step: Step, to consumer: inout some StepConsumer) {
-    state.rest()
+    states.wrappedValue.rest()
     withContext(of: fact, in: step) { consumer.take(fact: fact, $0) }
   }
 
   @inline(__always)
   private mutating func withContext(of event: TraceEvent, in step: Step, _ body: (EventContext) -> Void) {
-    withUnsafeMutablePointer(to: &state) { state in
-      let context = EventContext(
-        slot: step.slot, state: state, dialect: step.line.dialect, group: Int(event.group.rawValue),
-        symbols: symbols)
-      changes.consider(event, context)
-      body(context)
-    }
+    let context = EventContext(
+      slot: step.slot, state: states, dialect: step.line.dialect, group: Int(event.group.rawValue),
+      symbols: symbols)
+    changes.consider(event, context)
+    body(context)
   }
 }
 

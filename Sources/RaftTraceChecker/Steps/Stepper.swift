@@ -12,8 +12,8 @@ struct Stepper {
   private var voteTerms = VoteTerms()
   /// Sees each line before it is joined with others.
   var survey = LineSurvey()
-  /// The servers' states after the steps so far.
-  var state = CarriedState()
+  /// The servers' states after the steps so far, which each `EventContext` shares.
+  var states = Indirect(wrappedValue: CarriedState())
   /// Says which values last from one step to the next.
   var changes = RecordedChanges()
 
@@ -87,15 +87,17 @@ struct Stepper {
   }
 
   private mutating func join(_ line: SourceLine, _ slot: Int, passingTo consumer: inout some StepConsumer) {
-    state.select(slot)
-    if joiner.passes(line, slot: slot, after: &state) { return pass(line, slot, to: &consumer) }
-    while let joined = joiner.next(slot: slot, after: &state) { pass(joined, slot, to: &consumer) }
+    states.wrappedValue.select(slot)
+    if joiner.passes(line, slot: slot, after: &states.wrappedValue) { return pass(line, slot, to: &consumer) }
+    while let joined = joiner.next(slot: slot, after: &states.wrappedValue) {
+      pass(joined, slot, to: &consumer)
+    }
   }
 
   /// Passes on the step of a line, after the restart that the line shows without marking it.
   private mutating func pass(_ line: SourceLine, _ slot: Int, to consumer: inout some StepConsumer) {
-    state.select(slot)
-    if let restart = Self.restart(before: line, in: &state) {
+    states.wrappedValue.select(slot)
+    if let restart = Self.restart(before: line, in: &states.wrappedValue) {
       advance(by: step(restart, line.replaced(by: line.event.impliedStart), slot), passingTo: &consumer)
     }
     advance(by: step(.recorded, line, slot), passingTo: &consumer)
