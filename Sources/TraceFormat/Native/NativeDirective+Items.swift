@@ -4,7 +4,7 @@ extension NativeDirective {
   static let needs: [(name: String, need: Needs)] = [
     ("everyStep", .everyStep), ("voters", .voters), ("order", .order), ("lastLines", .lastLines),
     ("wording", .wording), ("configurations", .configurations), ("everyLog", .everyLog),
-    ("everyVote", .everyVote),
+    ("everyVote", .everyVote), ("promptness", .promptness),
   ]
 
   /// None for what the header or other lines store, or a reader derives again.

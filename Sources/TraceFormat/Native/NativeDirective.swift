@@ -104,7 +104,9 @@ struct NativeDirective: Equatable {
       switch key {
       case .directive: kind = try scanner.word(of: Self.kinds, line)
       case .source: source = try scanner.smallNumber(line)
-      case .dialect: dialect = try NativeHeader.dialect(&scanner, line)
+      case .dialect:
+        var stated: KeySet<DialectKey> = []
+        dialect = try NativeHeader.dialect(&scanner, line, seen: &stated)
       case .granted: granted = try Self.needs(&scanner, line)
       case .denied: denied = try Self.needs(&scanner, line)
       case .count: count = try Self.count(&scanner, line)

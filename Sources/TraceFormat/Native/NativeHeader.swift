@@ -14,6 +14,8 @@ struct NativeHeader: Hashable {
   var test: String?
   /// False if the recorder could not write all lines.
   var isIntact = true
+  /// Whether it says that `isOrdered` is false, and does not merely leave that open.
+  var deniesOrder = false
 
   init(dialect: SourceDialect = SourceDialect(), producer: String? = nil) {
     self.dialect = dialect
@@ -34,7 +36,10 @@ struct NativeHeader: Hashable {
     while let key = try scanner.nextKey(NativeVocabularies.headerKeys, seen: &seen, line) {
       switch key {
       case .format, .version: try scanner.skipValue(line)
-      case .dialect: dialect = try Self.dialect(&scanner, line)
+      case .dialect:
+        var stated: KeySet<DialectKey> = []
+        dialect = try Self.dialect(&scanner, line, seen: &stated)
+        deniesOrder = stated.contains(.isOrdered) && !dialect.isOrdered
       case .kind: kind = try scanner.word(of: Self.kinds, line)
       case .producer: producer = try scanner.string(line).text(in: line)
       case .test: test = try scanner.string(line).text(in: line)
@@ -106,11 +111,11 @@ struct NativeHeader: Hashable {
     ReadingError(file: "", kind: .unknownFormat(found: found, expected: expected))
   }
 
+  /// - Parameter seen: gets the keys that the object has.
   static func dialect(
-    _ scanner: inout NativeScanner, _ line: Span<UInt8>
+    _ scanner: inout NativeScanner, _ line: Span<UInt8>, seen: inout KeySet<DialectKey>
   ) throws(ReadingError) -> SourceDialect {
     var dialect = SourceDialect.undeclared
-    var seen: KeySet<DialectKey> = []
     try scanner.enterObject(line)
     while let key = try scanner.nextKey(NativeVocabularies.dialectKeys, seen: &seen, line) {
       switch key {

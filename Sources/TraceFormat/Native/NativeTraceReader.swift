@@ -49,6 +49,8 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
   private var states = ChangedStates()
   private var steps: SortedSteps
   private var isIntact = true
+  /// Whether the header denies an order, until a line names its process.
+  private var mayBeShared = false
   package private(set) var namesProcesses = true
   /// A line that was parsed and belongs to the next batch.
   private var pending: Record?
@@ -186,6 +188,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
         expected: "its start, because a header begins a new run; a server that restarts must not write one")
     }
     if parser.process == nil { namesProcesses = false }
+    if mayBeShared, parser.process != nil { noteSharing() }
     guard processes.accepts(lastOf: events, of: parser.process) else {
       events.removeLast()
       tally.linesOfOtherProcesses += 1
@@ -255,10 +258,17 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
     let header = try NativeHeader(line)
     directives.headerDialect = header.dialect
     producer = header.producer
+    mayBeShared = header.deniesOrder
     noteIntactness(of: header)
     tally.hidesTestersFaults = header.test != nil && !header.dialect.showsMessages
     headerSource = lines.origin.source
     return true
+  }
+
+  /// A process that shares its file writes a line when it is scheduled, which may be after others have handled its messages.
+  private mutating func noteSharing() {
+    mayBeShared = false
+    directives.items.append(.declaration(denied: .promptness))
   }
 
   private mutating func noteIntactness(of header: NativeHeader) {

@@ -56,8 +56,11 @@ struct StepFindings {
     open.removeAll { $0.step != exception && !Self.isWorthCiting($0.step, kinds) }
     let mayHaveFewerVoters = judge.record.habits.isShown(.changesMembersSilently)
 
+    let mayHaveLateLines = judge.record.recording.denies(.promptness)
     func isContradicted(_ step: FaultyStep) -> Bool {
-      (step.isContradicted || step == exception) && !(mayHaveFewerVoters && step.fitsFewerVoters)
+      if mayHaveFewerVoters, step.fitsFewerVoters { return false }
+      if mayHaveLateLines, step.needs.contains(.order) { return false }
+      return step.isContradicted || step == exception
     }
     open.sort {
       isContradicted($0.step) == isContradicted($1.step) ? $0.step.precedes($1.step) : isContradicted($0.step)
