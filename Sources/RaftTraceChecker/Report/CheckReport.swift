@@ -79,10 +79,8 @@ public struct CheckReport: Sendable {
   /// The steps that only the six rules have proven wrong.
   package internal(set) var faultySteps: [FaultyStep] = []
   @Indirect package internal(set) var excusedStates = ExcusedStates()
-  /// The layer whose first finding has the cause of the damage; nil if the earlier line comes first.
-  var leadingLayer: CheckLayer?
-  /// The finding of the replay with which the chain to the damage begins.
-  @Indirect var harmfulStep: Finding?
+  /// The finding that the report is about.
+  @Indirect var cause: Finding?
   /// Whether a commit was compared with the lines of another server.
   package internal(set) var comparesCommits = false
   /// What became of the steps to which each part of the six rules applies.

@@ -81,14 +81,10 @@ struct Ruling {
     report.properties = frame.properties.map { result(of: $0, proven, allowed: report.allowedProperties) }
     report.violations = listed(proven)
     report.conformance = frame.conformance.map { result(of: $0, steps) }
-    if !isInOrder { report.leadWithLowestTerm() }
-    report.leadWithFallingTerm()
-    if steps.isEmpty { report.leadWithLoss() }
-    if !report.isAboutStates { report.leadWithCause(among: steps) }
-    for step in leadingSteps.compactMap(allowance.remainder) { report.conformance?.lead(with: step) }
     for i in report.violations.indices {
       if let line = blamedLines[report.violations[i]] { report.violations[i].firstUnexplained = line }
     }
+    order(&report, among: steps, blamed: leadingSteps.compactMap(allowance.remainder))
     if report.reservation == nil, mayHideFinding {
       report.reservation = .tooManyFindings
     }
@@ -108,6 +104,17 @@ struct Ruling {
   mutating func leaveUnjudged(_ line: UnjudgedLine, for kinds: [PropertyKind]) {
     unjudged = unjudged ?? line
     for kind in kinds { doubtedProperties[kind] = UnjudgedLine.need }
+  }
+
+  /// Lists the earliest findings and the cause first.
+  private func order(_ report: inout CheckReport, among steps: [Finding], blamed: [Finding]) {
+    let causes = CauseChoice(report, among: steps, isInOrder: isInOrder, blamed: blamed.last)
+    let (cause, independent) = causes.choice
+    for finding in blamed + causes.firstStep.asList + causes.firstViolation.asList {
+      report.list(first: finding)
+    }
+    if let cause { report.lead(with: cause) }
+    if let independent { report.list(first: independent) }
   }
 
   private func listed(_ proven: [Finding]) -> [Finding] {
@@ -144,12 +151,5 @@ struct Ruling {
       result.status = .inconclusive
     }
     return result
-  }
-}
-
-extension ConformanceResult {
-  /// Moves a refutation to the front.
-  mutating func lead(with refutation: Finding) {
-    refutations = [refutation] + refutations.filter { $0 != refutation }.prefix(Self.refutationMaximum - 1)
   }
 }

@@ -101,7 +101,8 @@ package struct MinimizationSummary {
     var told = targetReport
     guard let refutation = told.leadingRefutation else { return told }
     told.violations = report.consequences(of: refutation).map(\.violation)
-    return told.leadingRefutation == nil ? targetReport : told
+    told.lead(with: refutation)
+    return told
   }
 
   /// The report restricted to the target, without other properties or the other checking layer.
