@@ -1,3 +1,5 @@
+import SafetyRules
+
 /// If two servers apply different commands at one index, works back to the request that brought or committed each.
 ///
 /// Raft §5.3 and Figure 3 (State Machine Safety).
@@ -78,7 +80,8 @@ struct DivergentCommands: StepReader {
   /// The follower applied an entry that no request allowed it to commit.
   private func findingOfEarlyCommit(_ index: LogIndex, _ witness: Witness) -> PendingRefutation? {
     let bound = KnownCommits(step: step).asFollower
-    guard index > max(bound, KnownCommits(step: step).asLeader) else { return nil }
+    let support = LearnedCommit.judge(index, within: max(bound, KnownCommits(step: step).asLeader))
+    guard support == .contradicted else { return nil }
     if let unfounded = lasting.following.unfounded, unfounded.previous.index >= index {
       return unfounded.finding(for: index)
     }
