@@ -195,7 +195,7 @@ struct LayerChecker {
     }
     ruling.objectToMixedRuns()
     ruling.object(by: doubts, lifetimes)
-    ruling.object(toFallingTermsIn: stepper.survey.filesOfSeveralRuns)
+    ruling.object(toFallingTermsIn: stepper.survey.filesOfSeveralRuns(given: recording))
     ruling.considerGuesses(in: stepper.survey.guessedFiles)
     ruling.considerIgnoredValues(doubts)
     ruling.considerOmittedLines()

@@ -35,7 +35,7 @@ struct ProgressPass {
     guard !hasBegun else { return }
     hasBegun = true
     // The report on a server's log lists its leaders, whoever has run the server.
-    let mayBeDeployed = checker.recording.kind == .cluster || symbols.hasServerLogs
+    let mayBeDeployed = checker.recording.kind == .cluster || checker.recording.hasServerLogs
     guard describesOwnRuns || mayBeDeployed else { return }
     collector = StatisticsCollector(symbols: symbols, options: options)
   }

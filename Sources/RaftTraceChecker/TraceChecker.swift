@@ -49,11 +49,13 @@ public struct TraceChecker {
     self.symbols = symbols
     joined = LayerChecker(symbols: symbols, layers: layers, catalogue: catalogue, accepting: acceptance)
     stage = LifetimeStage(symbols: symbols)
+    stage.consider(items: recording.sourceItems)
     joined.recording = recording
   }
 
   /// Takes in declarations and notes that come with no batch.
   package mutating func consider(items: [TraceItem]) {
+    stage.consider(items: items)
     joined.consider(items: items)
     proven?.consider(items: items)
   }
@@ -124,11 +126,12 @@ public struct TraceChecker {
     var ruling = conclude()
     ruling.considerBehaviors(only: only)
     var report = ruling.report
-    guard tellsChapters, !report.findsViolation, !symbols.hasServerLogs || report.isGuess else {
+    let hasServerLogs = report.recording.hasServerLogs
+    guard tellsChapters, !report.findsViolation, !hasServerLogs || report.isGuess else {
       return report
     }
     // Guessed prose shows too little; a guess that shows every server's log is of printed states.
-    report.chapters = joined.chapters().filter { !symbols.hasServerLogs || $0.value.showsEveryLog }
+    report.chapters = joined.chapters().filter { !hasServerLogs || $0.value.showsEveryLog }
     return report
   }
 

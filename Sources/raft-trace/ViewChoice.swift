@@ -55,7 +55,7 @@ struct ViewChoice {
     let headline = Headline(result)
     let hasChapters = result.report.chapters.keys.contains { headline.chapters(of: $0, result) != nil }
     guard !hasChapters else { return false }
-    let isCluster = headline.cluster != nil && result.symbols.hasServerLogs
+    let isCluster = headline.cluster != nil && result.report.recording.hasServerLogs
     return isCluster || LoopRecorder(result) != nil
   }
 }

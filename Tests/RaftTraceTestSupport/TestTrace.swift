@@ -19,6 +19,8 @@ package struct TestTrace {
 
   package let symbols: TraceSymbols
   package var lines: [Line] = []
+  /// What the reader has said about the kind of its sources.
+  private var items: [TraceItem] = []
 
   /// No events yet.
   package init(symbols: TraceSymbols) { self.symbols = symbols }
@@ -34,6 +36,7 @@ package struct TestTrace {
     var input = try TraceInput(sources: sources, table: FormatTable(), symbols: symbols)
     input.forEachBatch { events, batch in
       lines += events.map { Line(event: $0, dialect: batch.dialect, input: batch.source) }
+      items += batch.items.filter { $0 == .note(.serverLogs) }
     }
     for file in input.files { if let error = file.errors.first { throw error } }
   }
@@ -41,6 +44,7 @@ package struct TestTrace {
   /// Checks the lines in their order, together with the states if they are a model's.
   package func check() -> CheckReport {
     var checker = TraceChecker(symbols: symbols)
+    checker.consider(items: items)
     for line in lines { checker.consider(line.event, dialect: line.dialect, input: line.input) }
     return checker.finish()
   }

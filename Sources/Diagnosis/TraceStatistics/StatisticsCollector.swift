@@ -74,6 +74,7 @@ package struct StatisticsCollector {
 
   /// Takes in the items of a batch, before its events.
   package mutating func consider(items: [TraceItem]) {
+    stage.consider(items: items)
     for case .note(let note) in items {
       switch note {
       case .kind(let noted, _): kind = noted

@@ -68,7 +68,8 @@ extension RecordedTrace {
 
   private func statistics(_ symbols: TraceSymbols) -> StatisticsReport {
     var collector = StatisticsCollector(symbols: symbols)
-    collector.consider(items: recording.inherited + [.note(.lifetimes(recording.lifetimes))])
+    collector.consider(
+      items: recording.inherited + recording.sourceItems + [.note(.lifetimes(recording.lifetimes))])
     collector.test = recording.test
     for line in lines { collector.consider(line.event, dialect: dialects[line.input]) }
     return collector.finish()

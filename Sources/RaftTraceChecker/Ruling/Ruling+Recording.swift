@@ -59,7 +59,7 @@ extension Ruling {
 
   /// Index 0 stands for an empty log, so a finding must not rest on the logs of a trace that has an entry there.
   mutating func object(toCountingFromZeroAt lines: [GroupID: SourcePosition]) {
-    guard let line = lines.values.min(), !symbols.hasServerLogs else { return }
+    guard let line = lines.values.min(), !frame.recording.hasServerLogs else { return }
     let unaffected: [PropertyKind?] = [.electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic]
     leaveOpen(.firstIndex, coversSort: true) {
       lines[$0.group] != nil && !unaffected.contains($0.property)

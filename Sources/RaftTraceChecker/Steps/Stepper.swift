@@ -27,7 +27,7 @@ struct Stepper {
 
   /// Takes in the next line of a source, and passes on the steps that are complete.
   mutating func add(_ line: SourceLine, passingTo consumer: inout some StepConsumer) {
-    survey.consider(line, symbols)
+    survey.consider(line)
     switch line.event.kind {
     case .reported(let report) where line.event.observation.isEmpty:
       let voter = report.trouble == .secondVote ? slots.knownSlot(of: line.event, input: line.input) : nil

@@ -76,7 +76,7 @@ extension TraceInput {
   /// Whether a file has printed states, or their conversion; a conversion of other prints records that it comes from logs.
   private func printsStates(_ file: Int, _ dialect: SourceDialect) -> Bool {
     let format = files[file].format
-    let isConverted = format.keepsOrigins && dialect.defaults == .ofPrints && !symbols.hasServerLogs
+    let isConverted = format.keepsOrigins && dialect.defaults == .ofPrints && !hasServerLogs
     return format.isOfPrintedStates || isConverted
   }
 

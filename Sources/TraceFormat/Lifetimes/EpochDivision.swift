@@ -67,7 +67,7 @@ struct EpochDivision {
   /// The term of a trace's first campaign, if all servers start again without passing it, and one campaigns in it again.
   private func repeatedFirstTerm(_ spansByServer: [[Int]]) -> Term? {
     guard spansByServer.count > 1 else { return nil }
-    let areAllRestarted = spansByServer.allSatisfy { $0.count > 1 && spans[$0[0]].isFromOwnTrace(symbols) }
+    let areAllRestarted = spansByServer.allSatisfy { $0.count > 1 && spans[$0[0]].isFromOwnTrace }
     guard areAllRestarted, let first = spansByServer.compactMap({ spans[$0[0]].firstCandidacy }).min() else {
       return nil
     }
@@ -81,10 +81,7 @@ struct EpochDivision {
 
   /// Whether the logs of a deployed system show two leaders of one term, which two lifetimes would explain.
   static func isContested(_ epochs: [ServerEpoch], _ symbols: TraceSymbols) -> Bool {
-    guard symbols.hasServerLogs, epochs.contains(where: { $0.spans[0].dialect.needs.denies(.oneCluster) })
-    else {
-      return false
-    }
+    guard epochs.contains(where: \.spans[0].isFromDeployment) else { return false }
     var leaders: [Term: ServerID] = [:]
     return epochs.lazy.flatMap(\.spans).flatMap(\.elections.keys).contains { election in
       guard let term = election.term, election.voter == nil else { return false }
@@ -184,15 +181,15 @@ extension ServerSpan {
   }
 
   /// Whether a program's author has recorded it to have the program checked.
-  func isFromOwnTrace(_ symbols: TraceSymbols) -> Bool {
-    !symbols.hasServerLogs && !dialect.needs.denies(.oneCluster)
-  }
+  var isFromOwnTrace: Bool { !isAmongServerLogs && !dialect.needs.denies(.oneCluster) }
+
+  /// Whether it is from the log of a deployed system.
+  var isFromDeployment: Bool { isAmongServerLogs && dialect.needs.denies(.oneCluster) }
 }
 
 extension SourceDialect {
   /// Whether printed states are declared to show every step, so that their reader has given each run its own group.
-  package func declaresOneRun(_ symbols: TraceSymbols) -> Bool {
-    guard !needs.grants(.oneRun), coverage == .whole else { return false }
-    return !symbols.hasServerLogs
-  }
+  ///
+  /// The reader of a server's log does not do that.
+  package var declaresOneRun: Bool { !needs.grants(.oneRun) && coverage == .whole }
 }

@@ -29,7 +29,7 @@ struct GroupDecision {
     // The lines that a process logs outside of its groups belong to no cluster.
     guard
       spans.contains(where: {
-        $0.hasSteps || $0.recoveredIndex != nil && symbols.hasServerLogs || $0.loggedGroup != source
+        $0.hasSteps || $0.recoveredIndex != nil && $0.isAmongServerLogs || $0.loggedGroup != source
       })
     else { return }
     if spans.contains(where: { $0.beginning == .groupReused }) {
@@ -40,7 +40,6 @@ struct GroupDecision {
     let separate = SeparateClusters(spans, symbols)
     components = separate.components
     clusters = separate.clusters.map(\.spans)
-    if separate.needsServerLogs, symbols.hasServerLogs { symbols.recordServerLogs() }
     let isSourceTaken = separate.clusters.contains { $0.loggedGroup == source }
     var count = 1
     let ends = separate.clusters.enumerated().map { i, cluster in
@@ -51,7 +50,7 @@ struct GroupDecision {
       return place(cluster.spans, in: group)
     }
     if ends.count > 1 { linkClusters(ends) }
-    for own in clusters where symbols.hasServerLogs && isEveryServerReset(in: own) {
+    for own in clusters where spans[0].isAmongServerLogs && isEveryServerReset(in: own) {
       lifetimes.groupsWithEveryServerReset.formUnion(own.map { placements[$0].group })
     }
   }
@@ -92,7 +91,6 @@ struct GroupDecision {
     clusters.compactMap { own in
       let periods = division.periods(of: own.map { spans[$0] }, links: links)
       guard !periods.isEmpty else { return nil }
-      symbols.recordServerLogs()
       return LogPeriods(periods, of: Set(own.map { placements[$0].group }), survivors: premises)
     }
   }
@@ -125,13 +123,8 @@ struct GroupDecision {
     links += proof.links
     premises += proof.survivors + proof.matchedResets
     if proof.hasAssumedSurvivor { lifetimes.groupsWithAssumedSurvivor.formUnion(groups) }
-    for resets in division.undecided where symbols.hasServerLogs || spans[0].isFromOwnTrace(symbols) {
+    for resets in division.undecided where spans[0].isAmongServerLogs || spans[0].isFromOwnTrace {
       addQuestion(resets, in: groups[division.placements[resets[0]].lifetime], division, proof.classes.epochs)
-    }
-    if symbols.hasServerLogs {
-      if shown.count > 1 || !division.undecided.isEmpty || epochs.contains(where: { $0.reset == .rollback }) {
-        symbols.recordServerLogs()
-      }
     }
     let first = shown[0]
     let last = shown[shown.count - 1]
@@ -192,7 +185,7 @@ struct GroupDecision {
   }
 
   private func kind(of resets: [ServerEpoch.Reset?]) -> UndecidedRestart.Kind {
-    if spans[0].isFromOwnTrace(symbols) { return .rerun }
+    if spans[0].isFromOwnTrace { return .rerun }
     if resets.allSatisfy({ $0?.isShown != true }) { return .start }
     return resets.allSatisfy { $0 == .rollback } ? .rollback : .wipe
   }

@@ -84,7 +84,7 @@ struct LifetimeDivision {
     let kinds = resets.compactMap { epochs[$0].reset }
     if kinds.contains(.forcedCluster) { return .forcedCluster }
     if kinds.contains(.forcedMembership) { return .forcedMembership }
-    guard !epochs[resets[0]].spans[0].isFromOwnTrace(symbols) else { return nil }
+    guard !epochs[resets[0]].spans[0].isFromOwnTrace else { return nil }
     if kinds.contains(.restored) { return .restore }
     if resets.allSatisfy({ epochs[$0].spans.contains(where: \.isAdded) }) { return nil }
     // Servers that never had a leader have no earlier lifetime.

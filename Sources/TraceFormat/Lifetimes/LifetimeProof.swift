@@ -99,9 +99,8 @@ struct LifetimeProof {
       else { continue }
       let search = SurvivorSearch(classes: classes, hasAllLogs: hasAllLogs)
       let found = search.survivor(of: reset)
-      guard found != nil || !classes.symbols.hasServerLogs && search.assumesSurvivor(of: reset) else {
-        continue
-      }
+      let mayAssume = !classes.epochs[reset].spans[0].isAmongServerLogs
+      guard found != nil || mayAssume && search.assumesSurvivor(of: reset) else { continue }
       if let found {
         let restarts = classes.peers(of: reset).filter { classes.isOpenReset($0) }
         survivors += restarts.map { Survivor(restart: classes.epochs[$0].beginning, line: found.line) }

@@ -67,9 +67,14 @@ package struct LifetimeStage<Batch: EventSource> {
   package func surveys(_ dialect: SourceDialect) -> Bool {
     // The reader of one server's file cannot see that all servers start again; an excerpt may omit those that do not.
     let mayLackDivision = symbols.fileNames.count > 1 && !dialect.isExcerpt
-    let isDivided = dialect.declaresOneRun(symbols) && !mayLackDivision
+    let isDivided = dialect.declaresOneRun && !survey.hasServerLogs && !mayLackDivision
     let mayLoseState = dialect.durability == .onEvidence && !dialect.isComplete
-    return (symbols.hasServerLogs || mayLoseState) && !isDivided && !dialect.needs.grants(.oneCluster)
+    return (survey.hasServerLogs || mayLoseState) && !isDivided && !dialect.needs.grants(.oneCluster)
+  }
+
+  /// Takes in the items of a batch, or those that come with none.
+  package mutating func consider(items: [TraceItem]) {
+    if items.contains(.note(.serverLogs)) { survey.noteServerLogs() }
   }
 
   package var isEmpty: Bool { waiting.isEmpty && ready.isEmpty }
@@ -78,6 +83,7 @@ package struct LifetimeStage<Batch: EventSource> {
   ///
   /// - Returns: whether they have their lifetimes at once. Otherwise they are removed, and `next` returns them later.
   package mutating func add(_ events: inout [TraceEvent], from start: Int, in batch: Batch) -> Bool {
+    consider(items: batch.items)
     spans.removeAll(keepingCapacity: true)
     if surveys(batch.dialect) {
       survey.doubts.add(batch.doubts)

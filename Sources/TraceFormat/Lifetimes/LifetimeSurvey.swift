@@ -36,8 +36,15 @@ package struct LifetimeSurvey {
   /// The number of spans so far that begin with a restart without the server's earlier state, or with a forced recovery.
   package private(set) var resetCount = 0
   var doubts = InputDoubts()
+  private(set) var hasServerLogs = false
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
+
+  /// Takes in that some source is a server's log, which holds for the spans so far too.
+  mutating func noteServerLogs() {
+    hasServerLogs = true
+    for i in spans.indices { spans[i].isAmongServerLogs = true }
+  }
 
   /// Frees the spans, because no event follows.
   mutating func keepOnlyPlacements() {
@@ -91,12 +98,12 @@ package struct LifetimeSurvey {
         // A guess may see nothing but the starts of a follower.
         let mayEndRun =
           !dialect.needs.grants(.oneRun)
-          || spans[previous].hasSteps && spans[previous].isFromOwnTrace(symbols)
+          || spans[previous].hasSteps && spans[previous].isFromOwnTrace
         guard !isRepeated || mayEndRun, counts.restarts < Self.spanMaximum else { return previous }
         counts.restarts += 1
       } else {
         guard counts.resets < Self.spanMaximum else {
-          if symbols.hasServerLogs, !dialect.reusesIdentities { groups[key.group]?.isDecidedLate = true }
+          if hasServerLogs, !dialect.reusesIdentities { groups[key.group]?.isDecidedLate = true }
           return previous
         }
         counts.resets = counts.resets + 1
@@ -104,6 +111,7 @@ package struct LifetimeSurvey {
       }
     }
     spans.append(ServerSpan(event, key: key, dialect: dialect, beginning: beginning ?? .unseen))
+    spans[spans.count - 1].isAmongServerLogs = hasServerLogs
     placements.append(nil)
     current[key] = (spans.count - 1, counts.restarts, counts.resets)
     groups[key.group, default: Group()].spans.append(spans.count - 1)
@@ -173,7 +181,7 @@ package struct LifetimeSurvey {
         group.isDecidedLate = true
       }
       group.lifetimes = decision.lifetimes
-      if isFinal, symbols.hasServerLogs { group.lifetimes?.periods = decision.periods(division) }
+      if isFinal, hasServerLogs { group.lifetimes?.periods = decision.periods(division) }
       groups[id] = group
     }
     undecidedGroups = []

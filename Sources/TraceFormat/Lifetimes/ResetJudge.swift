@@ -37,7 +37,7 @@ struct ResetJudge {
     case .forcedCluster: return .forcedCluster
     case .forcedMembership: return .forcedMembership
     case .groupReused: return nil
-    case .restored where span.isFromOwnTrace(symbols): return nil
+    case .restored where span.isFromOwnTrace: return nil
     case .blank, .restored: return reset(atFreshStart: span, after: previous, state)
     case .silent, .unseen, .recovered:
       guard let previous, state.hasRun else { return nil }
@@ -70,7 +70,7 @@ struct ResetJudge {
       return isLower ? .lowerTerm : nil
     }
     // Only operators replace or restore a server's files.
-    guard symbols.hasServerLogs, span.dialect.needs.denies(.oneCluster) else { return nil }
+    guard span.isFromDeployment else { return nil }
     if span.beginning == .unseen {
       // The start may lie between two files.
       guard !isSameFile else { return nil }

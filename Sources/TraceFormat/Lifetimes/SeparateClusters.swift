@@ -13,9 +13,6 @@ struct SeparateClusters {
   private(set) var clusters: [Cluster] = []
   /// By span, a number that it shares with the spans that lines connect with it; only those may be compared.
   private(set) var components: [Int]
-  /// Whether a trace that does not come from server logs would be divided differently.
-  private(set) var needsServerLogs = false
-
   private let spans: [ServerSpan]
   private let symbols: TraceSymbols
 
@@ -32,17 +29,17 @@ struct SeparateClusters {
     let mayMix = spans.allSatisfy {
       $0.dialect.mixesClusters || $0.isDurable && $0.dialect.needs.grants(.everyField)
     }
+    let hasServerLogs = spans.contains(where: \.isAmongServerLogs)
     let hasPeers = parts.contains(where: namesPeers)
-    // A cluster ID only separates, so that an excerpt or a conversion without it proves the same.
+    // A cluster ID only separates, so that an excerpt without it proves the same.
     components = mayMix && ids.contains { $0 != nil } ? connect(ids.map { _ in nil }) : owners
     var rest: [Int] = []
     for part in parts {
       let isSeparate =
         part.loggedGroup != nil || mayMix && (namesPeers(part) || isBootstrappedAlone(part, besides: parts))
-        || symbols.hasServerLogs && showsConfiguration(part) && (namesPeers(part) || !hasPeers)
+        || hasServerLogs && showsConfiguration(part) && (namesPeers(part) || !hasPeers)
       if isSeparate { clusters.append(part) } else { rest += part.spans }
     }
-    needsServerLogs = clusters.count > 1 && (!mayMix || !hasPeers) || Set(ids.compactMap { $0 }).count > 1
     if clusters.isEmpty { clusters = [Cluster(spans: [])] }
     for span in rest {
       // A file's other lines are the best hint at the cluster of a server that mentions no peer.

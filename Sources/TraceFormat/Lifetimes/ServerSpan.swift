@@ -17,6 +17,9 @@ struct Election: Hashable, Comparable {
 
 /// What the lines of one process show about the cluster that it belongs to, within one group and one file.
 struct ServerSpan {
+  /// Whether any source of the input is a server's log.
+  var isAmongServerLogs = false
+
   /// What the first line says about the server's persistent state.
   enum Beginning {
     /// The line is not a start.

@@ -27,6 +27,9 @@ struct DirectiveInterpreter {
     let strings = directive.strings
     var server: ServerID { symbols.server(strings[.server] ?? "") }
     var other: ServerID { symbols.server(strings[.other] ?? "") }
+    func group(_ key: DirectiveKey) -> GroupID {
+      strings[key].map { symbols.group($0) } ?? TraceSymbols.defaultGroup
+    }
     items += directive.item(after: latestEvent, symbols).asList
     switch directive.kind {
     case .source: dialects[directive.source] = directive.dialect
@@ -39,17 +42,17 @@ struct DirectiveInterpreter {
     case .assumedStart:
       if tally.assumedStarts.count < ReadingTally.assumedStartMaximum { tally.assumedStarts.append(line) }
     case .unread, .unreadSteps, .unrecorded, .skippedLeader, .ignoredDecrease, .mixedRuns: break
-    case .declaration, .voters, .voterCount, .configuration: break
+    case .declaration, .voters, .voterCount, .configuration, .serverLogs: break
     case .unreadElection: tally.unreadElectionLines.add(.lostInConversion, line: line)
     case .sameServer: symbols.unite(server, other)
     case .alias: symbols.addOtherName(strings[.name] ?? "", of: server)
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
+    case .cluster: symbols.note(server, inCluster: group(.name), of: group(.group))
     case .link, .network, .testPassed: break
     case .testFailed:
       tally.tests.noteFailure(of: strings[.name] ?? "", message: strings[.reason], line: line)
     case .runnerFailed, .runnerPassed: directive.add(to: &tally.storedResults, symbols)
-    case .serverLogs: symbols.recordServerLogs()
     case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))
     case .tied: symbols.doubtOrder(of: .ties, in: symbols.file(strings[.file] ?? ""))
     case .unordered: symbols.doubtOrder(of: .all, in: symbols.file(strings[.file] ?? ""))

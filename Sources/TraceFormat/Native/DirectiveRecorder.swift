@@ -60,8 +60,8 @@ struct DirectiveRecorder {
       switch change {
       case .reversed(let file), .unordered(.ties, let file):
         if files.contains(symbols[file]) { changes.append(change) }
-      case .unordered(.all, _), .serverLogs: changes.append(change)
-      case .sameServer, .alias, .ambiguous: break
+      case .unordered(.all, _): changes.append(change)
+      case .sameServer, .alias, .ambiguous, .cluster: break
       }
     }
     for server in symbols.sortedByName(Array(servers)) where symbols.canonical(server) != server {
@@ -116,7 +116,13 @@ struct DirectiveRecorder {
       NativeDirective(.alias, [.server: symbols.legibleName(server), .name: name])
     case .ambiguous(let server, let other):
       NativeDirective(.ambiguous, [.server: symbols.legibleName(server), .other: symbols.legibleName(other)])
-    case .serverLogs: NativeDirective(.serverLogs)
+    case .cluster(let server, let group, let source):
+      NativeDirective(
+        .cluster,
+        [
+          .server: symbols.legibleName(server), .name: NativeDirective.name(of: group, symbols),
+          .group: NativeDirective.name(of: source, symbols),
+        ])
     case .reversed(let file): NativeDirective(.reversed, [.file: symbols.fileNames.legible(file.rawValue)])
     case .unordered(let events, let file):
       NativeDirective(events == .ties ? .tied : .unordered, [.file: symbols.fileNames.legible(file.rawValue)])

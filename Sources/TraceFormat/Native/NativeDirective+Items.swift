@@ -25,6 +25,7 @@ extension NativeDirective {
     case .kind, .behavior, .lifetimes, .uncomparedCommands, .guessed: []
     case .unread(let reason): [Self(.unread, [.reason: reason])]
     case .unreadElection(let location): [Self(.unreadElection, [.at: location])]
+    case .serverLogs: [Self(.serverLogs)]
     case .unreadSteps: [Self(.unreadSteps)]
     case .unrecorded(let reason): [Self(.unrecorded, [.reason: reason])]
     case .skippedLeader(let file, let line): [Self(.skippedLeader, [.at: "\(file):\(line)"])]
@@ -41,7 +42,7 @@ extension NativeDirective {
     }
   }
 
-  private static func name(of group: GroupID, _ symbols: TraceSymbols) -> String? {
+  static func name(of group: GroupID, _ symbols: TraceSymbols) -> String? {
     group == TraceSymbols.defaultGroup ? nil : symbols.groupNames.legible(group.rawValue)
   }
 
@@ -122,6 +123,7 @@ extension NativeDirective {
     switch kind {
     case .unread: return .unread(reason: strings[.reason] ?? "")
     case .unreadElection: return .unreadElection(location: strings[.at])
+    case .serverLogs: return .serverLogs
     case .unreadSteps: return .unreadSteps
     case .unrecorded: return .unrecorded(reason: strings[.reason] ?? "")
     case .skippedLeader: return place.map { .skippedLeader(file: $0.file, line: Int($0.line)) }
@@ -144,7 +146,7 @@ extension NativeDirective {
     case .testFailed: return .test(.failed(name: strings[.name] ?? "", reason: strings[.reason]))
     case .testPassed: return .test(.passed)
     case .declaration, .gap, .source, .runnerFailed, .runnerPassed: return nil
-    case .sameServer, .alias, .ambiguous, .displayName, .reversed, .tied, .unordered, .serverLogs: return nil
+    case .sameServer, .alias, .ambiguous, .displayName, .reversed, .tied, .unordered, .cluster: return nil
     }
   }
 

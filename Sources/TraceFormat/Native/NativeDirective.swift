@@ -11,9 +11,10 @@
 /// - `unread`: some input was unreadable, so `check` exits with 65 unless it finds a violation.
 /// - `sameServer`: the server is called `other` from here on. `alias`: its peers know it by this name.
 /// - `ambiguous`: two servers used one name, so their lines prove no violation. `displayName`: a server's name in reports.
+/// - `cluster`: the server logs the ID of the cluster with the group `name`, in lines that otherwise have `group`.
 /// - `reversed`: the original lists its newest line first.
 /// - `tied`, `unordered`: the order of a server's events with equal times, or of all its events, is not proven.
-/// - `serverLogs`: a member counts as a survivor only if a line shows that it kept its state.
+/// - `serverLogs`: the events come from servers' logs, so a member counts as a survivor only if a line shows that it kept its state.
 /// - `log`, `error`, `exit`, `version`: the error lines of server logs, but not their rates.
 /// - `behavior`, `state`: a model checker's failure, and each state with its `differences`.
 ///
@@ -26,7 +27,7 @@ struct NativeDirective: Equatable {
       reversed, tied, unordered, serverLogs, link, network, testFailed, testPassed, unrecorded
     case declaration, voters, voterCount, configuration, mixedRuns, unreadSteps, skippedLeader,
       ignoredDecrease
-    case runnerFailed, runnerPassed
+    case runnerFailed, runnerPassed, cluster
 
     fileprivate var required: [DirectiveKey] {
       switch self {
@@ -38,7 +39,7 @@ struct NativeDirective: Equatable {
       case .testFailed: [.name]
       case .sameServer, .ambiguous: [.server, .other]
       case .alias: [.server, .name]
-      case .displayName: [.server]
+      case .displayName, .cluster: [.server]
       case .reversed, .tied, .unordered: [.file]
       case .declaration, .configuration, .unreadSteps, .ignoredDecrease, .testPassed: []
       case .voters: [.servers]
@@ -57,6 +58,7 @@ struct NativeDirective: Equatable {
       case .declaration: [.granted, .denied]
       case .configuration: [.group, .servers]
       case .mixedRuns: [.group]
+      case .cluster: [.group, .name]
       case .runnerFailed: [.reason, .group]
       case .unread, .sameServer, .alias, .ambiguous, .reversed, .tied, .unordered, .serverLogs, .link,
         .network, .unrecorded, .voters, .voterCount, .unreadSteps, .skippedLeader, .ignoredDecrease,

@@ -230,7 +230,10 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
     guard NativeLogParser.reads(line) else {
       return pending = .directive(try NativeDirective(line), line: number)
     }
-    if logParser == nil { logParser = NativeLogParser(after: parser) }
+    if logParser == nil {
+      logParser = NativeLogParser(after: parser)
+      directives.items.append(.note(.serverLogs))
+    }
     try logParser?.read(line)
     tally.linesWithoutEvents += 1
   }

@@ -57,6 +57,8 @@ public struct TraceInput {
   private(set) var declaresKind = false
   /// Whether any source so far is read by a guess.
   package private(set) var hasGuesses = false
+  /// Whether a file is a server's log, or was converted from one.
+  private(set) var hasServerLogs = false
   /// The latest `Note.kind` that was handed on.
   private var toldKind: Note?
   /// The latest batch that has gone into the stage.
@@ -227,7 +229,7 @@ public struct TraceInput {
   /// - Parameter probe: a copy of the beginning, for a file that is still being written.
   mutating func open(_ lines: LineReader, _ format: InputFormat, like probe: LineReader? = nil) {
     files.append(File(name: lines.name, format: format))
-    if format.mapping != nil { symbols.noteServerLogs() }
+    if format.mapping != nil { hasServerLogs = true }
     lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
@@ -446,8 +448,9 @@ public struct TraceInput {
     if batch.dialect.isGuess || deniesWording, !hasGuesses {
       hasGuesses = true
       // A converted guess has the lifetimes of the log that it came from.
-      symbols.noteServerLogs()
+      hasServerLogs = true
     }
+    if hasServerLogs { tell(.note(.serverLogs), in: &batch) }
     files[next].tally = sources[next].reader.tally
     if batch.dialect.isGuess, events.count > start { sources[next].hasGuessedEvents = true }
     let copyCount = sources[next].lines.unwrapping.filteredCopyCount
@@ -574,6 +577,7 @@ public struct TraceInput {
     case .note(.configuration) where filesOfServers.count > 1: break
     case .declaration(_, let denied) where filesOfServers.count > 1:
       if !denied.isEmpty { tell(.declaration(denied: denied), in: &batch) }
+    case .note(.serverLogs): hasServerLogs = true
     case .declaration, .note(.mixedRuns): tell(item, in: &batch)
     case .note: batch.items.append(item)
     }

@@ -184,7 +184,9 @@ struct Minimize: Subcommand {
       minimization, symbols: symbols, report: report, context: context, ending: work.ending, seconds: seconds)
     summary.printedStates = source.files.lazy.compactMap(\.tally.printedStates).first
     // The story of a cluster's logs has their times and their order, which a list of all lines would lose.
-    if case .evidence = minimization.method, minimization.counterexample == nil, !symbols.hasServerLogs {
+    if case .evidence = minimization.method, minimization.counterexample == nil,
+      !context.recording.hasServerLogs
+    {
       summary.writtenExcerpt = try result.read(as: Redaction.path(name), symbols: context.symbols)
     }
     try writeReport(summary)

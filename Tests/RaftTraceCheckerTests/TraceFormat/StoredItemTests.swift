@@ -210,6 +210,52 @@ struct StoredItemTests {
     #expect(try commonVerdict(of: files) == .inconclusive)
   }
 
+  @Test(arguments: [
+    ("Diagnosis/ProcessLives/finished-repair-has-no-state/cp1.log.gz", "RestoredFromBackup"),
+    ("Diagnosis/DisasterRecoveries/ovn-founder-wiped/n1-nb.log.gz", "ClusterRecreated"),
+  ])
+  func `A new cluster ID still begins a lifetime`(path: String, warning: String) throws {
+    let files = try stored(path)
+    let warnings = try [files, files.converted()].map { try $0.check().diagnosis.warnings.map(\.kind.name) }
+    #expect(warnings[0].contains(warning))
+    #expect(warnings[1] == warnings[0])
+  }
+
+  @Test func `A conversion says before its first event that it comes from logs`() throws {
+    let text = try stored("Input/UnreadableLines/n2.log").converted().files[0].text
+    let beginning = text.split(separator: "\n").prefix { !$0.contains(#""event":"#) }
+    #expect(beginning.contains(#"{"directive":"serverLogs"}"#))
+  }
+
+  /// A correct run in which b's commit has its line before that of the leader a.
+  private static func lateCommit(namingProcesses: Bool) -> TextFiles {
+    let header =
+      #"{"format":"raft-trace","version":10,"dialect":{"isComplete":true,"isOrdered":false,"coverage":"whole"}}"#
+    let entry = #"{"term":1,"payload":"x"}"#
+    let states = [
+      ("a", "start", 0, "null", "follower", "", 0), ("b", "start", 0, "null", "follower", "", 0),
+      ("a", "observed", 1, #""a""#, "candidate", "", 0), ("b", "observed", 1, #""a""#, "follower", "", 0),
+      ("a", "observed", 1, #""a""#, "leader", "", 0), ("a", "observed", 1, #""a""#, "leader", entry, 0),
+      ("b", "observed", 1, #""a""#, "follower", entry, 0),
+      ("b", "observed", 1, #""a""#, "follower", entry, 1),
+      ("a", "observed", 1, #""a""#, "leader", entry, 1),
+    ]
+    let lines = states.map { server, event, term, vote, role, log, commit in
+      let process = namingProcesses ? #""process":"\#(server)1","# : ""
+      let state =
+        #""currentTerm":\#(term),"votedFor":\#(vote),"role":"\#(role)","log":[\#(log)],"commitIndex":\#(commit)"#
+      return #"{"event":"\#(event)","server":"\#(server)",\#(process)"after":{\#(state)}}"#
+    }
+    return TextFiles(([header] + lines).map { $0 + "\n" }.joined(), name: "shared.ndjson")
+  }
+
+  @Test func `The order of a file that processes share gives only a remark`() throws {
+    let shared = Self.lateCommit(namingProcesses: true)
+    #expect(try commonVerdict(of: shared) == .conforms)
+    #expect(try shared.check().report.doubts.map(\.position.line) == [9])
+    #expect(try commonVerdict(of: Self.lateCommit(namingProcesses: false)) == .inconclusive)
+  }
+
   @Test func `A trace that an earlier version declared a guess at its end stays one`() throws {
     let leaders = ["a", "b"].map {
       #"{"event":"roleChanged","server":"\#($0)","role":"leader","after":{"currentTerm":1}}"# + "\n"

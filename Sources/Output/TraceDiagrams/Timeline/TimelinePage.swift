@@ -32,7 +32,7 @@ package struct TimelinePage {
     if let loop, let page = LoopTimeline(loop, report, words) {
       self.init(
         page.drawing(marks.heading), "showing the test of \(Numerals.count(page.serverCount, "server"))")
-    } else if result.symbols.hasServerLogs, let focus = marks.focus, let course = result.course,
+    } else if result.report.recording.hasServerLogs, let focus = marks.focus, let course = result.course,
       filter.group.mayEqual(course.group.group),
       let lanes = PhaseLanes(course, words)
     {
@@ -57,7 +57,7 @@ package struct TimelinePage {
   /// The whole history, for `stats`.
   init(_ report: StatisticsReport, context: ReportContext) {
     let words = StatisticsSentences(forDiagrams: context.symbols, context.recording)
-    if context.symbols.hasServerLogs, let account = ClusterAccount(report, context: context),
+    if context.recording.hasServerLogs, let account = ClusterAccount(report, context: context),
       let lanes = PhaseLanes(account.course, words),
       case let focus = Focus(account),
       case let heading = PictureHeading(account, focus, words),

@@ -20,6 +20,7 @@ struct OrderedEvents {
   let symbols: TraceSymbols
   /// Nil unless `--voters` has declared them.
   let declaredVoters: DeclaredVoters?
+  let hasServerLogs: Bool
   private let isOneFile: Bool
   private let areInterleaved: Bool
 
@@ -28,6 +29,7 @@ struct OrderedEvents {
     _ pool: [SelectedEvent], appliedAt indices: [LogIndex], recording: Recording, _ sentences: Sentences
   ) {
     declaredVoters = recording.voters
+    hasServerLogs = recording.hasServerLogs
     let events = pool.sorted { $0.displayKey < $1.displayKey }
     var applied: [ServerID: LogEntry] = [:]
     var stated: [ServerID: ServerValues.Standing] = [:]

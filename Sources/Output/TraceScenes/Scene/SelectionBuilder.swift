@@ -100,7 +100,7 @@ struct SelectionBuilder {
 
     var selection = selection(drawing: drawn)
     selection.drawsEachStep = pass.hasMessages && whole != nil
-    let isOfCluster = symbols.hasServerLogs || marks.finding == nil
+    let isOfCluster = pass.recording.hasServerLogs || marks.finding == nil
     if isOfCluster {
       selection.beats = story.beats
     } else {
@@ -197,7 +197,7 @@ struct SelectionBuilder {
     selection.marks = pooled.marks
     selection.isComplete = pass.isComplete
     selection.infersRequests = !pass.hasMessages
-    selection.hasServerLogs = pass.isFromLogs && symbols.hasServerLogs
+    selection.hasServerLogs = pass.isFromLogs && pass.recording.hasServerLogs
     if pass.hasPrintedMessages { selection.printingServers = serversAndPeers }
     selection.isExhaustive = pass.extent == .all
     selection.background = pooled.background(besides: kept).map(marks.withoutMisstatedLog)

@@ -79,7 +79,8 @@ package struct StorySelector {
     conditions = isGuessedTest ? ConditionPlacement() : ConditionPlacement(result, group: group)
     let outline = marks.chapters.map { Outline($0, result.report.recording.test) }
     self.outline = outline
-    let mayInfer = picture == .sequenceDiagram && marks.finding != nil && !result.symbols.hasServerLogs
+    let mayInfer =
+      picture == .sequenceDiagram && marks.finding != nil && !result.report.recording.hasServerLogs
     supports = mayInfer ? group.flatMap { StepSupports(of: $0, in: result.report, result.symbols) } : nil
     if let outline {
       pool = EventPool(outline: outline, tracker: StateTracker(result))

@@ -87,7 +87,7 @@ extension SequenceScript {
   /// A server's log may not show that its configuration has changed, so it is named only if the story is about it.
   func leadership(in term: Term, at place: Int) -> [String] {
     let role = "leader in term \(term)"
-    let mayBeOutdated = sentences.symbols.hasServerLogs && beats.argument.subject != .members
+    let mayBeOutdated = ordered.hasServerLogs && beats.argument.subject != .members
     guard !mayBeOutdated, let members = ordered.changes[place].after.members else { return [role] }
     let voters = Set(sentences.symbols[members].voters.map(sentences.symbols.canonical))
     return voters == Set(ordered.servers) ? [role] : [role, "of \(sentences.set(members))"]

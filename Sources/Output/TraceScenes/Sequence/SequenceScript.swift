@@ -116,7 +116,7 @@ package struct SequenceScript {
 
   /// For each pair of beats, the last stop of each server that matters, and the restart after it.
   private var faultsBetweenBeats: [Int] {
-    guard !beats.areStates, !sentences.symbols.hasServerLogs else { return [] }
+    guard !beats.areStates, !ordered.hasServerLogs else { return [] }
     let actors = Set(beats.all.map(\.server))
     let interludes = FaultInterludes(self)
     let all = zip(beats.all, beats.all.dropFirst()).flatMap { earlier, later in

@@ -17,7 +17,7 @@ struct StepCues {
   private var announcedLeaders: Set<ServerTerm> = []
 
   private var ordered: OrderedEvents { script.ordered }
-  private var isLog: Bool { script.sentences.symbols.hasServerLogs }
+  private var isLog: Bool { ordered.hasServerLogs }
 
   init(at places: [Int], in script: SequenceScript, isBrief: Bool) {
     let ordered = script.ordered

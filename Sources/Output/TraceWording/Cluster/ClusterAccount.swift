@@ -94,7 +94,7 @@ package struct ClusterAccount {
     self.course = course
     let open = course.open
     let words = StatisticsSentences(context)
-    let isPaste = open.isPaste && context.symbols.hasServerLogs
+    let isPaste = open.isPaste && context.recording.hasServerLogs
     paste = isPaste ? course.group.situation?.paste : nil
     let logs = course.clusters.flatMap(\.logs)
     let begin = course.firstTime

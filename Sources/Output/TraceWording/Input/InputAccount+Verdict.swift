@@ -72,7 +72,7 @@ extension InputAccount {
       case (.unorderedOperations, .unorderedOperations?): report.verdict == .violates
       // A cluster's logs, the excerpt of a run and a damaged trace cannot show every line.
       case (.undeclaredMessages, _), (.undeclaredOperations, _), (.missingStart, _):
-        !context.symbols.hasServerLogs && !context.isFromLogs && context.recording.kind != .model
+        !context.recording.hasServerLogs && !context.isFromLogs && context.recording.kind != .model
           && report.verdict != .violates
           && context.tally.badLines == context.tally.gaps
       case (.omittedEntries, _), (.omittedFollowers, _): report.damage.isEmpty

@@ -45,7 +45,7 @@ extension RunStory {
       if canRecordMore { remarks.append(report.wishForCause(in: story.group)) }
     case .wrongStep where story.traced != nil:
       cause = words.cause(of: story)
-      if !sentences.symbols.hasServerLogs { advice = story.traced?.hint }
+      if !report.recording.hasServerLogs { advice = story.traced?.hint }
     case .wrongStep:
       let parts = [words.fault(in: story), sentences.trigger(of: story.subject)]
       if let text = String(joining: parts), !steps.contains(where: { $0.sentence == text }) {

@@ -6,8 +6,6 @@ extension Minimizer {
   func excerpt(
     _ report: CheckReport, _ effort: inout Effort, _ progress: (MinimizationProgress) -> Bool
   ) -> Minimization {
-    // Only server logs must show a survivor, so the excerpt has to say that it is one of them.
-    if symbols.hasServerLogs, !trace.recording.lifetimes.survivors.isEmpty { symbols.recordServerLogs() }
     var best = SliceSearch.Found(trace: trace, report: report)
     var failure = KeptFailure(target, keepsDamage: keepsDamage, of: trace, report, symbols)
     while !effort.isStopped, let kept = failure, let found = slice(of: best, kept, &effort, progress),
@@ -29,7 +27,8 @@ extension Minimizer {
   ) -> SliceSearch.Found? {
     // A summary would state as a fact what a server's log or a guessed line only suggests.
     let isFromLogs =
-      symbols.hasServerLogs || trace.dialects.contains { $0.needs.denies(.regularLines) || $0.isGuess }
+      trace.recording.hasServerLogs
+      || trace.dialects.contains { $0.needs.denies(.regularLines) || $0.isGuess }
     let hasOnlyStates = trace.lines.allSatisfy { [.observed, .start, .crash].contains($0.event.kind.name) }
     let summarizes = writesSummaries && (!isFromLogs || hasOnlyStates)
     let states = OriginalStates(whole.trace, whole.report, symbols)

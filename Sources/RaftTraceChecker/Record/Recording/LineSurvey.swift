@@ -6,8 +6,8 @@ struct LineSurvey {
   private var killedInstances = KilledInstances()
   private var separateRuns = SeparateRuns()
   private(set) var guessedFiles: Set<FileID> = []
-  /// The files that may have the lines of more than one run.
-  private(set) var filesOfSeveralRuns: Set<FileID> = []
+  /// For each file that does not grant `oneRun`, whether all its lines declare it.
+  private var declaresOneRun: [FileID: Bool] = [:]
   private var showsLeader = false
   private var isExcerpt = false
   private var firstAssignedState: SourcePosition?
@@ -15,13 +15,19 @@ struct LineSurvey {
   private var entryZero: [GroupID: SourcePosition] = [:]
 
   /// Takes in any line.
-  mutating func consider(_ line: SourceLine, _ symbols: TraceSymbols) {
+  mutating func consider(_ line: SourceLine) {
     lineCount += 1
     if line.dialect.isExcerpt { isExcerpt = true }
     if line.dialect.isGuess { guessedFiles.insert(line.event.position.file) }
-    let isOneRun = line.dialect.needs.grants(.oneRun) || line.dialect.declaresOneRun(symbols)
-    if !isOneRun { filesOfSeveralRuns.insert(line.event.position.file) }
+    if !line.dialect.needs.grants(.oneRun), declaresOneRun[line.event.position.file] != false {
+      declaresOneRun[line.event.position.file] = line.dialect.declaresOneRun
+    }
     if !showsLeader { line.event.forEachLeadership { _ in showsLeader = true } }
+  }
+
+  /// The files that may have the lines of more than one run.
+  func filesOfSeveralRuns(given recording: Recording) -> Set<FileID> {
+    Set(declaresOneRun.filter { !$0.value || recording.hasServerLogs }.keys)
   }
 
   /// Takes in a line again that shows what a server did.

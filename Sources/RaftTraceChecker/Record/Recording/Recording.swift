@@ -19,6 +19,8 @@ package struct Recording: Sendable {
   private(set) var hasIgnoredDecrease = false
   /// Whether a program's log has lines about its steps that were not understood.
   package private(set) var hasUnreadSteps = false
+  /// Whether some source is a server's log, so that any server's lines may be missing or end early.
+  package private(set) var hasServerLogs = false
   /// Whether any source is read by a guess, so that every output must say so.
   package private(set) var hasGuesses = false
   package private(set) var uncomparedCommands = PrintedCommands.Limits()
@@ -58,6 +60,9 @@ package struct Recording: Sendable {
   /// A cluster's logs end whenever they are collected.
   private var deniedByKind: Needs { kind == .cluster && declaresKind ? .fairness : [] }
 
+  /// What the sources are, for a further reading of the same lines.
+  var sourceItems: [TraceItem] { hasServerLogs ? [.note(.serverLogs)] : [] }
+
   /// What any trace that is made from this run inherits: its kind, and that it rests on a guess.
   var inherited: [TraceItem] {
     let notes = kind.map { Note.kind($0, isDeclared: false) }.asList + (hasGuesses ? [.guessed] : [])
@@ -86,6 +91,7 @@ package struct Recording: Sendable {
     case .lifetimes(let decided): lifetimes = decided
     case .runnerResults(let results): runnerResults = results
     case .uncomparedCommands(let limits): uncomparedCommands = limits
+    case .serverLogs: hasServerLogs = true
     case .guessed: hasGuesses = true
     case .unreadSteps: hasUnreadSteps = true
     case .unrecorded(let reason): unrecorded = unrecorded ?? reason
@@ -103,7 +109,7 @@ package struct Recording: Sendable {
   /// The items that an excerpt of these groups needs, so that its check has the premises of the whole run's.
   func premises(of groups: Set<GroupID>) -> [TraceItem] {
     let limits = denied.intersection(Self.limitsOfProof)
-    var items = inherited
+    var items = inherited + sourceItems
     if !granted.isEmpty || !limits.isEmpty { items.append(.declaration(granted: granted, denied: limits)) }
     if let voters { items.append(.note(.voters(voters))) }
     for group in groups.sorted() {

@@ -39,7 +39,7 @@ struct Suspicions {
       }
     }
     let lateLines = report.excusedStates.lateLines
-    let setbacks = regressions.unreported(by: violations, lifetimes)
+    let setbacks = regressions.unreported(by: violations, lifetimes, report.recording)
     report.setbacks = setbacks.filter { !lateLines.contains($0.position) }.sorted { a, b in
       let first = symbols.sortingName(a.server)
       let second = symbols.sortingName(b.server)

@@ -35,16 +35,20 @@ struct TermRegressions {
     found.append(
       TermRegression(
         server: event.server, position: start.position, from: start.from, to: term,
-        mayBeNewCluster: !context.symbols.hasServerLogs && event.scope != start.scope,
+        mayBeNewCluster: event.scope != start.scope,
         suggestsLostDisk: start.isTermLogged && isFar && !context.dialect.isComplete))
   }
 
   /// The regressions that no violation already reports.
-  func unreported(by violations: [Finding], _ lifetimes: ClusterLifetimes) -> [TermRegression] {
+  func unreported(by violations: [Finding], _ lifetimes: ClusterLifetimes, _ recording: Recording)
+    -> [TermRegression]
+  {
     let reported = Set(violations.flatMap { $0.witnesses.map(\.position) })
     let undecided = Set(lifetimes.undecided.flatMap(\.restarts).map(\.position))
     return found.filter { !reported.contains($0.position) }.map { regression in
       var regression = regression
+      // Operators' logs show their restores, so only those can begin a new cluster.
+      if recording.hasServerLogs { regression.mayBeNewCluster = false }
       if undecided.contains(regression.position) { regression.mayBeNewCluster = true }
       return regression
     }

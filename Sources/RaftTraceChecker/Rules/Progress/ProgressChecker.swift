@@ -50,10 +50,10 @@ package struct ProgressChecker {
     ) {
       let configuration = configuration(after: event)
 
-      if !isWatched, isRecording || ProgressChecker.mayBeOwnRun(event, dialect, recording, symbols) {
+      if !isWatched, isRecording || ProgressChecker.mayBeOwnRun(event, dialect, recording) {
         mayBeOwnRun = true
         // The kind of an unknown program's log is decided at its end.
-        isOwnRun = isRecording || recording.grants(.fairness) || !symbols.hasServerLogs
+        isOwnRun = isRecording || recording.grants(.fairness) || !recording.hasServerLogs
       }
       if steps == nil, mayBeOwnRun || event.statesApplyLag && !dialect.needs.denies(.fairness) {
         steps = Indirect(wrappedValue: DueSteps(dialect, voters: recording.voters, isOwnRun: isOwnRun))
@@ -98,15 +98,13 @@ package struct ProgressChecker {
 
   /// Whether a line may be of an implementer's own run, and show how it ends.
   private static func mayBeOwnRun(
-    _ event: TraceEvent, _ dialect: SourceDialect, _ recording: Recording, _ symbols: TraceSymbols
-  )
-    -> Bool
-  {
+    _ event: TraceEvent, _ dialect: SourceDialect, _ recording: Recording
+  ) -> Bool {
     guard !dialect.needs.denies([.regularLines, .fairness]), !dialect.isExcerpt else { return false }
     guard !recording.denies(.fairness) else { return false }
     // A guess misses too many steps, unless each line has a state.
     if dialect.isGuess { return recording.grants(.fairness) && event.showsState }
-    return recording.grants(.fairness) || !symbols.hasServerLogs || dialect.isFromUnknownSystem
+    return recording.grants(.fairness) || !recording.hasServerLogs || dialect.isFromUnknownSystem
   }
 
   /// Judges the end of each group that has something to report.

@@ -6,10 +6,10 @@ package enum IdentityChange {
   case alias(ServerID, String)
   /// Two servers used the same name, so their lines cannot be attributed.
   case ambiguous(ServerID, with: ServerID)
+  /// The server logs the ID of the cluster that has this group, in lines that would otherwise have the group `of`.
+  case cluster(ServerID, GroupID, of: GroupID)
   /// The file lists its newest line first.
   case reversed(FileID)
-  /// The events come from server logs, and the lifetimes of a cluster depend on that.
-  case serverLogs
   /// The file does not prove the order of some of a server's events.
   case unordered(UnorderedEvents, in: FileID)
 }

@@ -4,6 +4,8 @@ package enum Note: Hashable, Sendable {
 
   /// What produced the run, and whether the user or the trace says so. The first batch has it, and a later one may revise it.
   case kind(RunKind, isDeclared: Bool)
+  /// Some source is a server's log, so that any server's lines may be missing or end early.
+  case serverLogs
   /// The states from which the events of a group were derived; it follows those events.
   indirect case behavior(CheckedBehavior, of: GroupID)
   /// What `LifetimeStage` has decided, after the last event. It is not stored, because the events decide it again.
@@ -52,7 +54,7 @@ package enum Note: Hashable, Sendable {
     switch self {
     case .voters, .configuration: true
     case .unread, .unreadElection, .unreadSteps, .unrecorded, .skippedLeader, .ignoredDecrease: false
-    case .kind, .behavior, .lifetimes, .uncomparedCommands, .guessed: false
+    case .kind, .serverLogs, .behavior, .lifetimes, .uncomparedCommands, .guessed: false
     case .assumedStart, .mixedRuns, .test, .runnerResults: false
     }
   }

@@ -14,7 +14,7 @@ package enum TraceItem: Hashable, Sendable {
     switch self {
     case .declaration: true
     case .gap: false
-    case .note(let note): note.isAboutVoters
+    case .note(let note): note.isAboutVoters || note == .serverLogs
     }
   }
 }

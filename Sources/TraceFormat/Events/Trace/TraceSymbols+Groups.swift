@@ -17,7 +17,6 @@ extension TraceSymbols {
     var membersOfFirstCluster: [GroupID: Set<ServerID>] = [:]
     var scopes: [ScopeKey: GroupID] = [:]
     var groupsOfScopes: [GroupID: GroupID] = [:]
-    var hasServerLogs = false
   }
 
   /// The group from which a cluster or a lifetime was derived; any other group is its own source.
@@ -59,13 +58,23 @@ extension TraceSymbols {
   }
 
   /// Records that a server logs the ID of the cluster that has this group, in lines that would otherwise have the group `source`.
-  func note(_ server: ServerID, inCluster group: GroupID, of source: GroupID) {
+  package func note(_ server: ServerID, inCluster group: GroupID, of source: GroupID) {
+    // An ID says nothing until there is a second one.
+    let hasSeveral = !tables.groups.clusterIDs.isEmpty
     if group == source {
-      guard tables.groups.membersOfFirstCluster[source]?.contains(server) != true else { return }
-      tables.groups.membersOfFirstCluster[source, default: []].insert(server)
+      let isNew = tables.groups.membersOfFirstCluster[source, default: []].insert(server).inserted
+      if isNew, hasSeveral { tables.identityChanges.append(.cluster(server, group, of: source)) }
     } else if !isClusterID(group) {
+      if !hasSeveral { tables.identityChanges += changesOfFirstClusters }
       tables.groups.clusterIDs.insert(group)
       tables.groups.parents[group] = source
+      tables.identityChanges.append(.cluster(server, group, of: source))
+    }
+  }
+
+  private var changesOfFirstClusters: [IdentityChange] {
+    tables.groups.membersOfFirstCluster.sorted { $0.key < $1.key }.flatMap { group, members in
+      members.sorted().map { .cluster($0, group, of: group) }
     }
   }
 
@@ -89,20 +98,4 @@ extension TraceSymbols {
 
   /// The group that contains a scope; a group contains itself.
   package func group(ofScope scope: GroupID) -> GroupID { tables.groups.groupsOfScopes[scope] ?? scope }
-
-  /// Whether the events come from server logs, any of which may be missing or end early.
-  package var hasServerLogs: Bool { tables.groups.hasServerLogs }
-
-  package func noteServerLogs() {
-    if !hasServerLogs { tables.groups.hasServerLogs = true }
-  }
-
-  /// Makes a conversion record `hasServerLogs`, because a decision depends on it.
-  package func recordServerLogs() {
-    guard !tables.identityChanges.contains(where: { if case .serverLogs = $0 { true } else { false } }) else {
-      return
-    }
-    noteServerLogs()
-    tables.identityChanges.append(.serverLogs)
-  }
 }

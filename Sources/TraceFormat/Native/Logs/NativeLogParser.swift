@@ -78,7 +78,6 @@ struct NativeLogParser {
       }
     }
     if let host = log.errors.host { Redaction.learn(peer: host) }
-    symbols.noteServerLogs()
     logs.append(log)
   }
 

@@ -46,7 +46,6 @@ struct LongRecoveryTests {
   @Test("Warnings do not use up the look-ahead, and come out as they went in", .long)
   func warnings() {
     let symbols = TraceSymbols()
-    symbols.noteServerLogs()
     let server = symbols.server("a")
     let peer = symbols.server("b")
     let file = symbols.file("a.log")
@@ -60,6 +59,7 @@ struct LongRecoveryTests {
         time: i % 7 == 0 ? .unknown : .known(WallTime(nanoseconds: Int64(i) * 1_000_003)))
     }
     var stage = LifetimeStage<DirectSource>(symbols: symbols)
+    stage.consider(items: [.note(.serverLogs)])
     var released: [TraceEvent] = []
     for start in stride(from: 0, to: all.count, by: 256) {
       var events = Array(all[start..<start + 256])

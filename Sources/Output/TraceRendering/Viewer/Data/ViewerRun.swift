@@ -95,7 +95,8 @@ struct ViewerRun {
     scenes = clusters.map { GroupLanes($0, words: words, period: period, course: course) }.filter {
       $0.scale == .time
     }
-    if let course = account?.course, course.group.group == group, symbols.hasServerLogs, !scenes.isEmpty {
+    let hasServerLogs = words.recording.hasServerLogs
+    if let course = account?.course, course.group.group == group, hasServerLogs, !scenes.isEmpty {
       phases = Lane(phasesOf: course).bars
     }
     findOutages()

@@ -31,7 +31,7 @@ struct ScreenFrame {
     let run = context.recording
     guard headline.cluster == nil, headline.violatedCluster == nil else { return false }
     let isOwnTrace = !run.declaresKind && context.inputs.allSatisfy { $0.format == InputFormat.native.name }
-    return run.kind == .test || run.kind == .cluster && isOwnTrace && !context.symbols.hasServerLogs
+    return run.kind == .test || run.kind == .cluster && isOwnTrace && !run.hasServerLogs
   }
 
   func section(_ write: (inout TextPage) -> Void) -> TextPage { TextPage(width: whole.options.width, write) }
