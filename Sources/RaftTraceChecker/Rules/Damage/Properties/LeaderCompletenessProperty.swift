@@ -37,10 +37,6 @@ struct LeaderCompletenessProperty: FactProperty {
   }
 
   func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
-    Self.judge(tree, &findings)
-  }
-
-  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
     let byBound = Dictionary(grouping: tree.commits, by: \.commit.sort.bound)
     var bounds = byBound.keys.compactMap(\.self).sorted()[...]
     var highest: [Commit.Basis: Highest] = [:]
@@ -64,14 +60,14 @@ struct LeaderCompletenessProperty: FactProperty {
   }
 
   /// Whether the entry is from an earlier term, so that this leader cannot have created it.
-  private static func isInherited(_ commit: Commit, by leader: Candidate, in term: Term) -> Bool {
+  private func isInherited(_ commit: Commit, by leader: Candidate, in term: Term) -> Bool {
     guard let latest = commit.sort.place.term, latest < term else { return false }
     // A follower that keeps an old suffix behind a snapshot makes the leader's own entries look older than they are.
     return commit.ownTerm != nil || commit.index < leader.firstOwn?.entry.index ?? LogIndex(.max)
   }
 
   /// Each leader is reported at most once.
-  private static func compare(
+  private func compare(
     _ leader: Branch.Leader, of branch: Branch, earlier: [TreePaths.Committed], older: [TreePaths.Committed],
     _ tree: TreePaths, _ findings: inout Findings
   ) {
@@ -109,7 +105,7 @@ struct LeaderCompletenessProperty: FactProperty {
     if !isConfirmed { findings.partlyCheckedGroups.insert(tree.group) }
   }
 
-  private static func violation(
+  private func violation(
     by leader: Branch.Leader, of term: Term, with log: ElectedLog, lacking committed: TreePaths.Committed,
     _ tree: TreePaths
   ) -> Finding {

@@ -38,8 +38,10 @@ struct RecreatedClusterTests {
     found(["n1", "n2", "n3"], leader: "n3", &trace)
     #expect(trace.check().verdict == .inconclusive, "a program may also store nothing")
     expectViolations([], trace)
-    trace.symbols.noteServerLogs()
-    #expect(trace.check().status(.electionSafety) == .held)
+    var checker = TraceChecker(symbols: trace.symbols)
+    checker.consider(items: [.note(.serverLogs)])
+    for event in trace.events { checker.consider(event, dialect: trace.dialect) }
+    #expect(checker.finish().status(.electionSafety) == .held)
   }
 
   @Test("If one server keeps its state, the others have forgotten their promises")
