@@ -125,8 +125,11 @@ final class RecordBuilder {
       record.remove(.term)
       record.unreadable.append(term)
     }
-    guard record.role == .follower, let event = record.value(.event) else { return }
-    record.namesRestart = Self.restartWords.contains(event.text.lowercased())
+    guard let event = record.value(.event)?.text else { return }
+    // A candidate or a leader may restart its timer, except in the print that defines the word.
+    record.namesRestart =
+      record.role == .follower
+      ? Self.restartWords.contains(event.lowercased()) : event == "restart" && record.isStandardPrint
   }
 
   /// An unreadable field yields to another of its meaning, unless the program's records are read by its key.

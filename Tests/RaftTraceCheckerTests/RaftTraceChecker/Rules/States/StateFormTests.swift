@@ -32,6 +32,12 @@ struct StateFormTests {
     return answer
   }
 
+  @Test func `A restart as leader is a restart in a print too`() throws {
+    let answer = try commonAnswer(to: StateForms("\(Self.beginning); a 1 leader a 0 0 [11] restart"))
+    #expect(answer.verdict == .violates && answer.markedLine == 13, "\(answer)")
+    #expect(answer.rule != "commitDoesNotFall")
+  }
+
   @Test(
     .long,
     arguments: [
