@@ -1,6 +1,13 @@
 import TraceFormat
 
 /// A wrong step as a unit test needs it: the server's state, what reached it, what Raft does then, and what it did.
+///
+/// 1. `StepTrigger` finds the inputs, and `GivenState` the state before them. `ActualEffects` reads what the server did.
+/// 2. `CaseScale` renumbers servers, terms and indices to fit the model. `GivenCompletions` and `MessageCompletion` try values for
+///    what is unknown.
+/// 3. `HandlerRun` runs the model's handlers on each completion. `ExpectedResult` keeps an effect that no outcome has; without one,
+///    there is no case.
+/// 4. `ExpectedWords` states only values that all outcomes share.
 package struct FailingCase {
   @Indirect package private(set) var story: ViolationStory
   package let step: Witness

@@ -1,6 +1,9 @@
 import TraceFormat
 
 /// What a result must still show: a violation with its fault, the chain from that fault, and the damage.
+///
+/// `KeptStory` compares the faults. A fault has only the damage that is known to depend on it, but an excerpt keeps the run's first
+/// damage even if no chain leads there.
 struct KeptFailure {
   let target: ViolationTarget
   /// Nil if no damage is kept besides the target.
