@@ -33,9 +33,10 @@ struct StateFormTests {
   }
 
   @Test func `A restart as leader is a restart in a print too`() throws {
-    let answer = try commonAnswer(to: StateForms("\(Self.beginning); a 1 leader a 0 0 [11] restart"))
-    #expect(answer.verdict == .violates && answer.markedLine == 13, "\(answer)")
-    #expect(answer.rule != "commitDoesNotFall")
+    // Only a restart may reset the commit index.
+    let reset = "\(Self.beginning); a 1 leader a 0 0 [11]"
+    #expect(try commonAnswer(to: StateForms("\(reset) restart")).verdict == .conforms)
+    #expect(try commonAnswer(to: StateForms(reset)).rule == "commitDoesNotFall")
   }
 
   @Test(
