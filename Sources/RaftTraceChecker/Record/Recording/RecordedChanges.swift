@@ -21,14 +21,12 @@ package struct RecordedChanges: Sendable {
   /// Tells a server's state what may be assumed about the time until a line.
   mutating func prepare(_ state: inout CarriedState, for line: borrowing SourceLine) {
     let group = Int(line.event.group.rawValue)
-    let needs = line.dialect.needs
-    let answer = needs[.everyChange]
+    let answer = line.dialect.needs[.everyChange]
     if !areAssumed, answer == .suggested { areAssumed = line.event.mayRestOnEarlierLines }
     let isWhole = line.dialect.isComplete || answer >= .suggested
     let isAssumed = areAssumed && isWhole && !line.dialect.isComplete
     state.assume(
-      isWhole: isWhole, showsLogChanges: needs.grants(.wholeStates), premises: isAssumed ? .everyChange : [],
-      recordsAppends: groups[group].recordsAppends,
+      isWhole: isWhole, premises: isAssumed ? .everyChange : [], recordsAppends: groups[group].recordsAppends,
       followersAppend: groups[group].followersAppend)
   }
 

@@ -45,7 +45,7 @@ final class TreePaths {
   /// The latest term whose leader may have committed an entry; 0 if there is none.
   private var latestCommitters: [Question: Term] = [:]
 
-  init(_ tree: EntryTree, of group: GroupID, _ habits: RecordingHabits) {
+  init(_ tree: EntryTree, of group: GroupID, _ habits: RecordingHabits = RecordingHabits()) {
     self.tree = tree
     self.group = group
     self.habits = habits

@@ -26,7 +26,6 @@ package struct CarriedState {
   /// Whether appends are such a kind.
   private var recordsAppends = false
   private var followersAppend = false
-  private var followsLog = false
   /// The campaign that the event wins, if only an earlier line shows its term.
   package private(set) var wonCandidacy: Cited<Term>?
   package private(set) var requests = PendingRequests<SourcePosition>()
@@ -51,13 +50,8 @@ package struct CarriedState {
   }
 
   /// Sets what may be assumed about the time until the next event.
-  ///
-  /// - Parameter showsLogChanges: whether the events lead from each log to the next, even if other steps are missing.
-  package mutating func assume(
-    isWhole: Bool, showsLogChanges: Bool, premises: Needs, recordsAppends: Bool, followersAppend: Bool
-  ) {
-    if self.isWhole, !isWhole, !showsLogChanges { log.forget() }
-    followsLog = isWhole || showsLogChanges
+  package mutating func assume(isWhole: Bool, premises: Needs, recordsAppends: Bool, followersAppend: Bool) {
+    if self.isWhole, !isWhole { log.forget() }
     self.isWhole = isWhole
     self.premises = premises
     self.recordsAppends = recordsAppends
@@ -69,7 +63,7 @@ package struct CarriedState {
     wonCandidacy = isWhole ? before.candidacy(wonBy: event) : nil
     after.advance(past: event, wonTerm: wonCandidacy?.value, dialect)
     followRequests(event)
-    guard followsLog else { return }
+    guard isWhole else { return }
     let showsEffect = !dialect.showsMessages && showsEffect(of: event)
     log.follow(event, dialect: dialect, isWhole: true, showsEffect: showsEffect)
     if !log.isUntouched, let term = ledTerm(after: event) { log.lastInOffice = (term, event.position) }

@@ -146,6 +146,26 @@ struct BehaviorFaultTests {
     #expect(try expectBug("acceptNeedsPrevious", in: mixed).behaviorFault?.damage?.property == .logMatching)
   }
 
+  @Test(arguments: [[1], [1, 20]])
+  func `A state that no step leads to shows its logs`(numbers: [Int]) throws {
+    let states = numbers.map { number in
+      let isLast = number == numbers.last
+      let own = isLast ? "<<[term |-> 3], [term |-> 3]>>" : "<<>>"
+      let other = isLast ? "<<[term |-> 2], [term |-> 3]>>" : "<<>>"
+      return """
+        State \(number): <Next line 1, col 1 to line 2, col 2 of module M>
+        /\\ log = (a :> \(own) @@ b :> \(other))
+        /\\ state = (a :> Leader @@ b :> Follower)
+        /\\ currentTerm = (a :> 3 @@ b :> 3)
+
+
+        """
+    }
+    let result = try TextFiles("Error: Invariant Inv is violated.\n" + states.joined(), name: "MC.out")
+      .check()
+    #expect(result.report.violated == [.logMatching])
+  }
+
   @Test("A quorum is one of the leader's configuration")
   func reconfiguration() throws {
     let text = "Elect a L1 b F1\nShrink a @ab\nCopy b @ab\nShrink a @a\nWrite a =1\nCommit a !1"

@@ -37,6 +37,10 @@ struct LeaderCompletenessProperty: FactProperty {
   }
 
   func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    Self.judge(tree, &findings)
+  }
+
+  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
     let byBound = Dictionary(grouping: tree.commits, by: \.commit.sort.bound)
     var bounds = byBound.keys.compactMap(\.self).sorted()[...]
     var highest: [Commit.Basis: Highest] = [:]
@@ -60,14 +64,14 @@ struct LeaderCompletenessProperty: FactProperty {
   }
 
   /// Whether the entry is from an earlier term, so that this leader cannot have created it.
-  private func isInherited(_ commit: Commit, by leader: Candidate, in term: Term) -> Bool {
+  private static func isInherited(_ commit: Commit, by leader: Candidate, in term: Term) -> Bool {
     guard let latest = commit.sort.place.term, latest < term else { return false }
     // A follower that keeps an old suffix behind a snapshot makes the leader's own entries look older than they are.
     return commit.ownTerm != nil || commit.index < leader.firstOwn?.entry.index ?? LogIndex(.max)
   }
 
   /// Each leader is reported at most once.
-  private func compare(
+  private static func compare(
     _ leader: Branch.Leader, of branch: Branch, earlier: [TreePaths.Committed], older: [TreePaths.Committed],
     _ tree: TreePaths, _ findings: inout Findings
   ) {
@@ -105,7 +109,7 @@ struct LeaderCompletenessProperty: FactProperty {
     if !isConfirmed { findings.partlyCheckedGroups.insert(tree.group) }
   }
 
-  private func violation(
+  private static func violation(
     by leader: Branch.Leader, of term: Term, with log: ElectedLog, lacking committed: TreePaths.Committed,
     _ tree: TreePaths
   ) -> Finding {

@@ -202,8 +202,12 @@ struct StateMachineSafetyProperty: FactProperty {
     }
   }
 
-  /// Finds the first committed entry that is not in the log of the next one.
   func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    Self.judge(tree, &findings)
+  }
+
+  /// Finds the first committed entry that is not in the log of the next one.
+  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
     guard !findings.hasViolation(in: tree.group) else { return }
     var byEntry: [LogPosition: TreePaths.Committed] = [:]
     for committed in tree.commits {
