@@ -17,6 +17,8 @@ package struct ReportContext {
     package var tally: ReadingTally
     /// False if reading stopped at a bad line; nothing after it was checked.
     package var wasReadToEnd: Bool
+    /// The mappings that have read it, or the logs that it was converted from.
+    var mappings: [String] = []
 
     package init(file: String, format: String, tally: ReadingTally, wasReadToEnd: Bool = true) {
       self.file = file
@@ -29,6 +31,7 @@ package struct ReportContext {
       self.init(
         file: Redaction.path(file.name), format: file.format.name, tally: file.tally,
         wasReadToEnd: file.wasReadToEnd)
+      mappings = file.logs.map(\.mapping)
     }
   }
 
@@ -176,6 +179,14 @@ package struct ReportContext {
 
   /// Whether all inputs are server logs of a built-in format.
   package var isFromLogs: Bool { inputs.allSatisfy { LogMappings.isBuiltIn($0.format) } }
+
+  /// Whether all inputs are such logs, or were converted from them.
+  var stemsFromLogs: Bool {
+    inputs.allSatisfy { input in
+      let formats = input.mappings.isEmpty ? [input.format] : input.mappings
+      return formats.allSatisfy(LogMappings.isBuiltIn)
+    }
+  }
 
   /// The sum over all files.
   package var tally: ReadingTally {

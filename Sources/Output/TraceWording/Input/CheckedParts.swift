@@ -14,7 +14,7 @@ struct CheckedParts {
     }
     // A server's log mentions a few entries at each start, which is no view of replication.
     let hasEntries =
-      !context.isFromLogs
+      !context.stemsFromLogs
       || report.violations.contains { [.logMatching, .stateMachineSafety].contains($0.property) }
     elections = shows(.electionSafety, .oneVotePerTerm, .campaignWellFormed, .voteUpToDate)
     replication =

@@ -41,6 +41,12 @@ struct ConvertedDiagnosisTests {
     }
   }
 
+  @Test func aConversionClaimsNoMoreThanItsLogs() throws {
+    let logs = "Tests/Fixtures/Diagnosis/DisasterRecoveries/etcd-restore-new-token"
+    let outcome = try Sandbox().run("raft-trace convert \(logs) | raft-trace check -")
+    #expect(outcome.words.contains("replication was not checked"), "\(outcome.output)")
+  }
+
   @Test func redactionCoversTheErrors() throws {
     let outcome = try Sandbox().run(
       "raft-trace convert --redact Tests/Fixtures/Input/BugReportLogs/vault-join-fails-on-certificate/*")
