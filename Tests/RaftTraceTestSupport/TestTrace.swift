@@ -20,7 +20,7 @@ package struct TestTrace {
   package let symbols: TraceSymbols
   package var lines: [Line] = []
   /// What the reader has said about the kind of its sources.
-  private var items: [TraceItem] = []
+  package private(set) var items: [TraceItem] = []
 
   /// No events yet.
   package init(symbols: TraceSymbols) { self.symbols = symbols }

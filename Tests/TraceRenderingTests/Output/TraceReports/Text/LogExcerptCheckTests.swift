@@ -47,6 +47,7 @@ struct LogExcerptCheckTests {
   private func recorded(_ trace: TestTrace) -> RecordedTrace {
     var result = RecordedTrace(
       dialects: Array(repeating: SourceDialect(), count: (trace.lines.map(\.input).max() ?? -1) + 1))
+    result.recording.add(trace.items)
     for line in trace.lines {
       result.dialects[line.input] = line.dialect
       result.lines.append(.init(line.event, input: line.input))
