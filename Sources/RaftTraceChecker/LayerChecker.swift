@@ -169,7 +169,7 @@ struct LayerChecker {
   private func keepRecords(in report: inout CheckReport) {
     let violated = Set(report.violations.filter { !stepper.changes.refutes($0) }.map(\.group))
     let steps = (report.conformance?.departures ?? []) + (report.conformance?.suspects ?? [])
-    let suspected = report.doubts.filter(\.withholdsVerdict).compactMap(\.recorded?.group)
+    let suspected = report.doubts.filter(\.withholdsVerdict).filter(\.isRecorded).map(\.group)
     for group in violated.union(steps.map(\.group) + suspected) {
       let record = record(of: group)
       report.records[group] = record
@@ -190,7 +190,7 @@ struct LayerChecker {
     ruling.frame.serversInParts = stepper.slots.serversInParts
     stepper.survey.describe(in: &ruling.frame)
     rules.suspicions.complete(&ruling, lifetimes)
-    for doubt in ruling.frame.doubts where doubt.recorded != nil {
+    for doubt in ruling.frame.doubts where doubt.isRecorded {
       if let property = doubt.threatenedProperty { ruling.doubtedProperties[property] = doubt.needs.evidence }
     }
     ruling.objectToMixedRuns()

@@ -11,8 +11,8 @@ struct ExitPolicy {
 
   func status(of result: CheckResult) -> ExitStatus {
     let status = ExitStatus(result.report, hasBadInput: !result.wasReadToEnd, isStrict: isStrict)
-    let shownDeviations = result.report.doubts.compactMap(\.recorded).filter(\.isDeviation)
-    let rules = result.deviations.map(\.rule) + shownDeviations.map(\.rule)
+    let shownDeviations = result.report.doubts.filter(\.departsDespiteHabit)
+    let rules = result.deviations.map(\.rule) + shownDeviations.compactMap(\.rule)
     let names =
       result.diagnosis.warnings.flatMap(ReportContext.failureNames) + rules.map(\.name)
       + result.diagnosis.incidents.compactMap(\.cause?.name).map(ReportContext.failureName(ofCause:))

@@ -29,16 +29,17 @@ package struct DraftCheck: DraftJudge {
     return (report.violations + report.ownRefutations).map { finding in
       DraftObjection(
         rule: finding.checkName, sentence: sentences.sentence(finding),
-        lines: finding.witnesses.map(\.position), isOfTwoLines: finding.clash.isOfTwoLines)
+        lines: finding.witnesses.map(\.position),
+        isOfTwoLines: !finding.isRefutation && finding.values.isOfTwoLines)
     }
   }
 }
 
-extension Clash {
+extension Values {
   /// Whether two lines of one kind are enough to show it.
   fileprivate var isOfTwoLines: Bool {
     switch self {
-    case .twoLeaders, .step(.votesTwice, _, _), .differentEntriesCommitted: true
+    case .twoLeaders, .votesTwice, .differentEntriesCommitted: true
     default: false
     }
   }

@@ -2,8 +2,8 @@
 extension BehaviorIndex {
   /// The variables that were not understood, and with which the step may be right.
   func unreadVariables(excusing finding: Finding) -> [String] {
-    guard let fault = finding.recorded?.fault, !finding.isProven else { return [] }
-    switch fault {
+    guard !finding.isProven else { return [] }
+    switch finding.values {
     // A leader that was not recognized may have asked for it.
     case .removesEntry, .storesForeignEntry, .commitsAhead: return unreadRoles.asList
     case .forgetsEntry:

@@ -88,18 +88,18 @@ extension LastStep {
     }
     if quorumsOverlap { suspects.removeAll { $0.finding.lacksMajority } }
     let traced = DamageTracer(rules.judge, suspecting: suspects.map(\.step)).cause(of: damage)
-    let chosen = suspects.first { $0.step.step == traced?.step && $0.step.fault == traced?.fault }
+    let chosen = suspects.first { $0.step.step == traced?.step && $0.step.values == traced?.values }
     if let chosen { return rules.refined(chosen.finding) }
     return DamageTracer.firstWrongStep(among: split?.suspects(among: rules.findings, in: index) ?? [])
   }
 
   /// The findings of the states, the steps that wrote their values, and the steps that only the replay proves wrong.
-  private var suspectedSteps: [(step: FaultyStep, finding: Finding)] {
+  private var suspectedSteps: [(step: Finding, finding: Finding)] {
     let own = rules.findings.flatMap(rules.writers) + rules.findings
-    let stated = own.compactMap { finding in finding.recorded.map { (step: $0, finding: finding) } }
-    let proofs = rules.findings.filter { $0.recorded == nil && $0.isDecisive }
+    let stated = own.filter(\.isRecorded).map { (step: $0, finding: $0) }
+    let proofs = rules.findings.filter { !$0.isRecorded && $0.isDecisive }
     let confirmed = rules.contradicted.compactMap { step in
-      proofs.first(where: step.refutation.sharesStep).map { (step: step, finding: $0) }
+      proofs.first(where: step.sharesStep).map { (step: step, finding: $0) }
     }
     return (stated + confirmed).filter { !rules.isSpareVote($0.step) }
   }
@@ -110,8 +110,8 @@ extension LastStep {
       rules.index.step(at: cause.step.position) != nil
     else { return nil }
     // The record has one configuration for each state, where a specification may allow several.
-    if [.changeIsOneStep, .configurationIsLatest].contains(cause.fault.rule) { return nil }
-    return rules.refined(cause.refutation(needing: [.harm, .inference]))
+    if [.changeIsOneStep, .configurationIsLatest].contains(cause.values.rule) { return nil }
+    return rules.refined(cause.needing([.harm, .inference]))
   }
 
   /// A proven fault that is one of these steps, or else the first that happens before them.

@@ -79,12 +79,12 @@ struct LastStep {
 
   private func isRelated(_ finding: Finding) -> Bool {
     guard !isLast(finding) else { return true }
-    guard let faulty = finding.recorded else { return false }
-    let elected = (index.elections[faulty.term] ?? []).filter { $0.step == step }.map(\.server)
-    switch faulty.fault {
+    guard finding.isRecorded else { return false }
+    let elected = (index.elections[finding.term] ?? []).filter { $0.step == step }.map(\.server)
+    switch finding.values {
     case .votesForStaleLog(let candidate, _, _): return elected.contains(candidate)
     case .countsForeignVote: return elected.contains(finding.server)
-    default: return indices.contains { faulty.indices?.contains($0) == true }
+    default: return indices.contains { finding.circumstances.indices?.contains($0) == true }
     }
   }
 

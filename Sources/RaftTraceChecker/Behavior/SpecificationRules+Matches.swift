@@ -18,17 +18,16 @@ extension SpecificationRules {
       act, fault, evidence in
       // Damage depends on this step if it depends on the commit.
       let inTerm = Act(step: act.step, server: act.server, term: commit.term)
-      var faulty = faultyStep(fault, inTerm, .inTerm(act.term), because: evidence)
-      faulty.indices = finding.recorded?.indices ?? entry.index...entry.index
-      faulty.decisions = [finding.lastLine]
-      var writing = faulty.refutation(needing: .harm)
+      var writing = faultyStep(fault, inTerm, .inTerm(act.term), because: evidence).needing(.harm)
+      writing.circumstances.indices = finding.circumstances.indices ?? entry.index...entry.index
+      writing.circumstances.decisions = [finding.lastLine]
       writing.causes += [finding.lastLine] + finding.witnesses
       return writing
     }
   }
 
   private func writer(ofMatch follower: ServerID, reaching entry: LogPosition, at commit: Act)
-    -> (act: Act, fault: RuleFault, evidence: [Int])?
+    -> (act: Act, fault: Values, evidence: [Int])?
   {
     let write = index.lastChange(of: commit.server, through: commit.step) {
       $0.before.matchIndex(of: follower) < entry.index || !$0.before.has(.leader)
@@ -67,7 +66,7 @@ extension BehaviorIndex {
   func unreadTallies(behind finding: Finding) -> [String] {
     let step = step(of: finding)
     let id = finding.lastLine.server
-    if case .overstatesMatch(let follower, _, isKept: false)? = finding.recorded?.fault {
+    if case .overstatesMatch(let follower, _, isKept: false) = finding.values {
       return unreadReplies(of: follower, before: step).map(\.variable).uniqued
     }
     guard finding.lacksMajority, step > 0, let server = states[step - 1][id] else { return [] }
@@ -103,8 +102,8 @@ extension BehaviorIndex {
 extension Finding {
   /// The commit that has relied on the match index or the copy of this step.
   var misledCommit: Witness? {
-    switch recorded?.fault {
-    case .overstatesMatch?, .acknowledgesUnheld?, .acceptsFromOldLeader?: recorded?.decisions.first
+    switch values {
+    case .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader: circumstances.decisions.first
     default: nil
     }
   }

@@ -19,14 +19,14 @@ extension SpecificationRules {
   private func countedCopy(_ finding: Finding) -> Finding? {
     guard finding.breaks(.onlyLeaderAppends) else { return nil }
     for commit in findings {
-      guard case .countsLaterTerm(_, finding.lastLine.server, let term)? = commit.recorded?.fault,
+      guard case .countsLaterTerm(_, finding.lastLine.server, let term) = commit.values,
         let entry = commit.step.committedEntry,
         let copy = index.copies[entry]?.first(where: { $0.step == index.step(of: finding) })
       else { continue }
-      let fault = RuleFault.acceptsFromOldLeader(entry, leader: commit.server, ownTerm: term)
+      let fault = Values.acceptsFromOldLeader(entry, leader: commit.server, ownTerm: term)
       var faulty = faultyStep(fault, copy, .inTerm(term), because: [])
-      faulty.evidence = finding.causes + commit.witnesses
-      return faulty.refutation
+      faulty.rest(on: finding.causes + commit.witnesses)
+      return faulty
     }
     return nil
   }
@@ -61,7 +61,7 @@ extension SpecificationRules {
 
   /// The request by which a vote for a stale log was right; the replay lists only some of a fault's repetitions.
   private func misstatedLog(behind finding: Finding, _ change: ServerChange) -> Finding? {
-    guard case .votesForStaleLog(_, let theirs, let own)? = finding.recorded?.fault,
+    guard finding.isRecorded, case .votesForStaleLog(_, let theirs, let own) = finding.values,
       let offered = theirs.position,
       findings.contains(where: { $0.breaks(.requestShowsOwnLog) })
     else { return nil }
@@ -69,10 +69,10 @@ extension SpecificationRules {
       guard case .requestVoteRequest(let request) = message.body, let claimed = request.lastLog.value,
         UpToDateVote.judge(candidate: claimed, voter: own.position) == .supported
       else { continue }
-      let miss = NearMiss(of: .requestShowsOwnLog, expected: .position(offered), found: .position(claimed))
+      let miss = Values.breaks(.requestShowsOwnLog, expected: .position(offered), found: .position(claimed))
       let line = Witness(
         position: index.states[sending.step].position, server: sending.id, statement: .sent(message))
-      return inStates(Finding(group: index.group, step: line, nearMisses: [miss], causes: []))
+      return inStates(Finding(group: index.group, step: line, values: miss, causes: []))
     }
     return nil
   }

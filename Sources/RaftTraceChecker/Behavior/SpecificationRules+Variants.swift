@@ -7,7 +7,7 @@ import SafetyRules
 /// another predecessor than its leader had, are always wrong.
 extension SpecificationRules {
   /// Nil if the step may be right even when damage follows it.
-  func finding(_ found: FaultyStep) -> Finding? {
+  func finding(_ found: Finding) -> Finding? {
     guard let step = index.step(at: found.step.position), index.isExact(step),
       let change = index.changes[step].first(where: { $0.id == found.step.server }),
       let act = index.act(of: change)
@@ -18,22 +18,20 @@ extension SpecificationRules {
 
   /// - Parameter rule: the name under which the report lists it, if that is not the fault's own.
   private func finding(
-    _ faulty: FaultyStep, breaking rule: Rule? = nil, _ act: Act, _ shown: Statement, _ evidence: [Act?],
+    _ faulty: Finding, breaking rule: Rule? = nil, _ act: Act, _ shown: Statement, _ evidence: [Act?],
     isProven: Bool = false
   ) -> Finding {
-    let rule = rule ?? faulty.fault.rule
-    let senders = rule == .acceptNeedsPrevious ? index.senders[act.step] : []
-    var finding = Finding(
-      group: index.group, step: index.witness(act, shown), nearMisses: [NearMiss(of: rule)],
-      causes: index.witnesses(at: evidence.map { $0?.step } + senders))
-    finding.recorded = faulty
+    var finding = faulty
+    finding.listedRule = rule
+    let senders = finding.rule == .acceptNeedsPrevious ? index.senders[act.step] : []
+    finding.witnesses = index.witnesses(at: evidence.map { $0?.step } + senders) + [index.witness(act, shown)]
     finding.needs = isProven ? [] : .harm
     return finding
   }
 
-  private func ofVote(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> Finding? {
+  private func ofVote(_ found: Finding, _ change: ServerChange, _ act: Act) -> Finding? {
     let earlier = index.votes[found.term]?.last { $0.act.server == act.server && $0.act.step < act.step }?.act
-    switch found.fault {
+    switch found.values {
     case .lowersTerm:
       return finding(found, breaking: .termDoesNotFall, act, .inTerm(act.term), [earlier])
     case .votesTwice where earlier != nil: return finding(found, act, found.step.statement, [earlier])
@@ -57,13 +55,13 @@ extension SpecificationRules {
     }
   }
 
-  private func ofElection(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> Finding? {
+  private func ofElection(_ found: Finding, _ change: ServerChange, _ act: Act) -> Finding? {
     guard index.showsCampaign(before: act) || index.showsEachVote(before: act),
       !index.keepsOffice(change, act)
     else {
       return nil
     }
-    switch found.fault {
+    switch found.values {
     case .fewVotes:
       let leavesTrace = change.after.observation.votedFor.isKnown || index.showsVoters
       guard leavesTrace, change.after.countedVotes?.isEmpty ?? true else { return nil }
@@ -78,11 +76,11 @@ extension SpecificationRules {
     }
   }
 
-  private func ofLog(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> Finding? {
+  private func ofLog(_ found: Finding, _ change: ServerChange, _ act: Act) -> Finding? {
     let added = change.addedEntries.first
     let origin = added?.position.value.flatMap { index.copies[$0]?.first }
     let createsAlone = origin?.step == act.step && index.changes[act.step].count == 1
-    switch (found.fault, added) {
+    switch (found.values, added) {
     case (.createsInOtherTerm, let entry?) where createsAlone:
       return finding(found, act, .appended(entry), [])
     case (.storesForeignEntry, let entry?) where createsAlone && change.received.isEmpty:
@@ -98,7 +96,7 @@ extension SpecificationRules {
   }
 
   /// The loss of an entry, unless a follower may have pulled the log of a leader that lacks it.
-  private func ofLoss(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> Finding? {
+  private func ofLoss(_ found: Finding, _ change: ServerChange, _ act: Act) -> Finding? {
     guard let entry = change.removedEntries.first?.position.value else { return nil }
     let isOverruled = index.elections.values.joined().contains {
       $0.step <= act.step && $0.term > entry.term && index[$0]?.lacks(entry) == true
@@ -115,7 +113,7 @@ extension SpecificationRules {
       found, breaking: .acknowledgedEntryIsKept, act, .truncated(from: entry.index), [stored])
   }
 
-  private func ofCommit(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> Finding? {
+  private func ofCommit(_ found: Finding, _ change: ServerChange, _ act: Act) -> Finding? {
     guard let commit = change.newCommit, let entry = change.after.entry(at: commit.index)?.position.value,
       commit.entryTerm.agrees(with: .known(entry.term)), index.firstCommits[entry] == act
     else { return nil }
@@ -123,7 +121,7 @@ extension SpecificationRules {
     let evidence = [
       index.copies[entry]?.first, index.election(of: act.server, in: act.term, through: act.step),
     ]
-    switch found.fault {
+    switch found.values {
     case .commitsAhead where change.after.observation.role.isKnown && index.changes[act.step].count == 1:
       return finding(found, act, shown, [copy(of: entry, at: act.server, act)])
     case .commitsOldTerm, .fewCopies: return finding(found, act, shown, evidence)

@@ -14,7 +14,8 @@ struct SpecificationRules {
   let index: BehaviorIndex
   let judge: RecordJudge
   /// The steps that the six rules contradict, including those that a variant of Raft allows.
-  private(set) var contradicted: [FaultyStep] = []
+  private(set) var contradicted: [Finding] = []
+
   /// By step; within a step, the most specific comes first.
   ///
   /// One that a variant of Raft may allow needs `harm`.
@@ -29,10 +30,11 @@ struct SpecificationRules {
       index.step(at: position).map { index.configurations(of: server, in: $0) } ?? []
     }
     judge = RecordJudge(record, electorate, assuming: [.declarable, .noHabits])
-    var steps: [FaultyStep] = []
+    var steps: [Finding] = []
     judge.forEachOutcome { _, outcome, _ in steps += outcome.faulty.asList }
     contradicted = steps
     checkVariables()
+
     findings += contradicted.filter { !isMiscount($0) }.compactMap(finding)
     findings.sort { index.step(of: $0) < index.step(of: $1) }
     for i in findings.indices where findings[i].lacksMajority && mayHaveOwnQuorum(findings[i]) {
@@ -45,7 +47,7 @@ struct SpecificationRules {
     let listed = report.findings.filter {
       $0.group == index.group && index.step(at: $0.lastLine.position) != nil
     }
-    let refuted = listed.filter { !$0.nearMisses.isEmpty }.map(inStates)
+    let refuted = listed.filter { !$0.breaches.isEmpty }.map(inStates)
     let reported = refuted + listed.filter { !$0.isRefutation }.map(allowingForPulledEntry)
     let own = findings.map { finding in
       reported.first(where: finding.isConfirmed).map(finding.confirmed) ?? finding
@@ -67,13 +69,13 @@ struct SpecificationRules {
     }
     var finding = refutation
     finding.causes = causes + index.witnesses(at: index.senders[step])
-    finding.recorded?.place = place(of: refutation.server, at: step)
+    if finding.isRecorded { finding.place = place(of: refutation.server, at: step) }
     return finding
   }
 
   /// A server may hold a copy of an entry without having adopted its term, as in MongoDB.
   private func allowingForPulledEntry(_ violation: Finding) -> Finding {
-    guard case .entryTermAheadOfServer(_, let term, _) = violation.clash else { return violation }
+    guard case .entryTermAheadOfServer(_, let term, _) = violation.values else { return violation }
     let isPulled = (index.elections[term] ?? []).contains {
       $0.server != violation.lastLine.server && $0.step < index.step(of: violation)
     }
@@ -81,20 +83,20 @@ struct SpecificationRules {
   }
 
   /// Whether the votes that a candidate has counted show that no voter need have compared the logs wrongly.
-  private func isMiscount(_ election: FaultyStep) -> Bool {
-    guard case .winsWithStaleLog = election.fault else { return false }
+  private func isMiscount(_ election: Finding) -> Bool {
+    guard case .winsWithStaleLog = election.values else { return false }
     return findings.contains { finding in
-      let isSameElection = finding.server == election.step.server && finding.recorded?.term == election.term
+      let isSameElection = finding.server == election.step.server && finding.term == election.term
       return isSameElection && finding.breaks(.countedVotesArrived, .leaderHasVotes)
     }
   }
 
   /// A fault that only a specification's other variables show.
-  func faultyStep(_ fault: RuleFault, _ act: Act, _ shown: Statement, because evidence: [Int?]) -> FaultyStep
-  {
-    FaultyStep(
-      fault: fault, group: index.group, step: index.witness(act, shown), term: act.term,
-      evidence: index.witnesses(at: evidence), place: place(of: act.server, at: act.step))
+  func faultyStep(_ fault: Values, _ act: Act, _ shown: Statement, because evidence: [Int?]) -> Finding {
+    Finding(
+      fault, of: index.witness(act, shown), at: place(of: act.server, at: act.step), in: act.term,
+      group: index.group,
+      because: index.witnesses(at: evidence))
   }
 
   private func place(of server: ServerID, at step: Int) -> TermRecord.Place {
@@ -196,17 +198,17 @@ struct SpecificationRules {
     else { return }
     let supporters = counted.filter(short.voters.contains)
     add(
-      .countsFewVotes(RuleFault.Tally(supporters: supporters, shown: supporters, voterCount: short.count)),
+      .countsFewVotes(Values.Tally(supporters: supporters, shown: supporters, voterCount: short.count)),
       act,
       .becameLeader(act.term), [index.campaigns(of: act.server, in: act.term, through: act.step).last])
   }
 
   private mutating func add(
-    _ fault: RuleFault, _ act: Act, _ shown: Statement, _ evidence: [Act?], needing needs: Needs = .harm
+    _ fault: Values, _ act: Act, _ shown: Statement, _ evidence: [Act?], needing needs: Needs = .harm
   ) {
     let senders = fault.rule == .countedVotesArrived ? index.senders[act.step] : []
     let faulty = faultyStep(fault, act, shown, because: evidence.map { $0?.step } + senders)
-    findings.append(faulty.refutation(needing: needs))
+    findings.append(faulty.needing(needs))
   }
 
   private mutating func checkMembership(_ act: Act) {
@@ -228,7 +230,7 @@ extension Finding {
     var finding = self
     finding.needs = []
     // The messages show why a server changed its log, or what it was told to commit.
-    if proof.isRefutation, [4, 5].contains(recorded?.fault.ruleNumber) { finding.causes += proof.causes }
+    if proof.isRefutation, [4, 5].contains(values.ruleNumber) { finding.causes += proof.causes }
     return finding
   }
 }

@@ -24,7 +24,7 @@ extension CheckedData {
     if found.property?.isAboutCommittedEntries == true { mayLackCommits = true }
     guard isProven else { return }
     violation = violation ?? found.witnesses.last?.position
-    guard case .leaderLacksCommitted(let leader, _, _, _, _, _) = found.clash else { return }
+    guard case .leaderLacksCommitted(let leader, _, _, _, _, _) = found.values else { return }
     lackingLeaders.append(leader)
     for witness in found.witnesses {
       guard case .committed(let index, _) = witness.statement else { continue }

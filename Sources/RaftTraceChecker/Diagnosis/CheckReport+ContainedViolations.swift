@@ -12,7 +12,7 @@ extension CheckReport {
     let causes = statistics.clusters.flatMap(\.incidents).map(\.cause?.name)
     guard !causes.contains("DuplicateIdentity") else { return [] }
     let ofProperties = violations.map {
-      (group: $0.group, server: $0.clash.forgetfulServer, time: $0.witnesses.last?.position.time)
+      (group: $0.group, server: $0.forgetfulServer, time: $0.witnesses.last?.position.time)
     }
     let ofSteps = ownRefutations.map {
       (group: $0.group, server: $0.isLossOfState ? $0.server : nil, time: $0.position.time)
@@ -34,14 +34,13 @@ extension CheckReport {
   }
 }
 
-extension Clash {
-  /// The server, if the clash says no more than that it lacks what it had stored.
+extension Finding {
+  /// The server, if the violation says no more than that it lacks what it had stored.
   fileprivate var forgetfulServer: ServerID? {
-    switch self {
-    case .step(.lowersTerm, let server, _), .durableTermLost(let server, _, _),
-      .step(.lowersCommit, let server, _),
-      .durableEntriesLost(let server, _, _), .commitBeyondLog(let server, _, _),
-      .step(.forgetsVote, let server, _):
+    switch values {
+    case .lowersTerm, .lowersCommit, .forgetsVote: culprit
+    case .durableTermLost(let server, _, _), .durableEntriesLost(let server, _, _),
+      .commitBeyondLog(let server, _, _):
       server
     default: nil
     }
@@ -50,6 +49,6 @@ extension Clash {
 
 extension Finding {
   fileprivate var isLossOfState: Bool {
-    [.restartKeepsTerm, .restartKeepsVote, .restartKeepsLog].contains(nearMisses.first?.rule)
+    [.restartKeepsTerm, .restartKeepsVote, .restartKeepsLog].contains(breaches.first?.rule)
   }
 }

@@ -5,15 +5,15 @@ extension ClusterWarning {
   init?(suspecting violation: Finding) {
     var fact = Contradiction(violation.witnesses)
     let kind: WarningKind
-    switch violation.clash {
+    switch violation.values {
     case .twoLeaders(let first, let second, let term):
       kind = .suspectedTwoLeaders
       fact.leaders = [first, second]
       fact.term = term
-    case .step(.votesTwice, let voter, let term):
+    case .votesTwice:
       kind = .suspectedSecondVote
-      fact.subject = voter
-      fact.term = term
+      fact.subject = violation.culprit
+      fact.term = violation.term
     case .differentEntriesCommitted: kind = .suspectedDivergence
     default: return nil
     }

@@ -1,7 +1,7 @@
 extension Diagnosis {
   /// The stall at the end of a run that none of its wrong steps can explain, and that so points to a second bug.
   package func stallBesideFault(in report: CheckReport) -> ClusterWarning? {
-    let suspected = report.suspicion?.recorded
+    let suspected = report.suspicion
     guard let group = story?.group ?? suspected?.group else { return nil }
     let blamed = story?.wrongStep ?? suspected?.step
 

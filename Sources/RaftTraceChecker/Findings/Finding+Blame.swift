@@ -35,7 +35,7 @@ extension Finding {
   /// Whether two violations of one property are proofs of the same thing.
   func isTwin(of other: Finding) -> Bool {
     guard group == other.group else { return false }
-    return switch (clash, other.clash) {
+    return switch (values, other.values) {
     case (.twoLeaders(_, _, let a), .twoLeaders(_, _, let b)): a == b
     case (.predecessorsDiffer(let a, _, _), .predecessorsDiffer(let b, _, _)): a == b
     case (.differentEntriesCommitted(let a, _, _), .differentEntriesCommitted(let b, _, _)): a == b
@@ -44,7 +44,7 @@ extension Finding {
     ):
       a == b && led == term
     case (.acknowledgedWriteOverwritten(_, _, let a), .acknowledgedWriteOverwritten(_, _, let b)): a == b
-    default: clash == other.clash
+    default: hasValues(of: other)
     }
   }
 

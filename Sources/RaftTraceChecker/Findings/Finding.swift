@@ -5,8 +5,7 @@ public struct Finding: Hashable, Sendable {
   public var group: GroupID
   /// Nil for a *refutation*, which is about a step that no rule of Raft explains.
   public var property: PropertyKind?
-  /// The values that cannot all hold.
-  package var clash: Clash
+  package var values: Values
   /// In the order in which a person should read them; the last is the `step`.
   package var witnesses: [Witness]
   /// The line at which a correct server would have done otherwise, where one line alone is to blame.
@@ -15,9 +14,23 @@ public struct Finding: Hashable, Sendable {
   package var missingStep: MissingStep?
   /// The witness that is the message on which the server probably acted.
   package private(set) var trigger: Witness?
-  /// Holds `recorded` on the heap: it is large, and Swift 6.3's optimizer fails on a stored optional of that type.
-  private var recordedSteps: [FaultyStep] = []
-  /// What it takes for granted, and the recording grants so far.
+  /// The term that the server of a wrong step has reached at least.
+  package internal(set) var term = Term.zero
+  /// That server, if the proof need not end with its line.
+  private var actor: ServerID?
+  /// The state of the record of terms to which the wrong step leads.
+  var place: TermRecord.Place?
+  /// What the states of the record say about that step, on its own line too; the `causes` begin as those on other lines.
+  package private(set) var evidence: [Witness] = []
+  package internal(set) var circumstances = Circumstances()
+  var gravity = Gravity.ofRule
+  /// The other rules that the same line breaks.
+  package var furtherBreaches: [Finding] = []
+  /// The rule under which the step is listed, if that is not the one of its values.
+  var listedRule: Rule?
+  /// Whether a step of the record can decide a verdict; otherwise the replay judges it, and it only explains damage.
+  var bearsOnVerdict = false
+  /// What it takes for granted. In a report, the recording grants so far each of these that is not among the `needs`.
   package var premises: Needs = []
   /// What it takes for granted, and the recording does not grant; it is then a *doubt*, and no proof.
   package var needs: Needs = []
@@ -30,12 +43,12 @@ public struct Finding: Hashable, Sendable {
   package var unlistedCount = 0
 
   package init(
-    property: PropertyKind?, group: GroupID, clash: Clash, witnesses: [Witness],
+    property: PropertyKind?, group: GroupID, values: Values, witnesses: [Witness],
     firstUnexplained: SourcePosition? = nil
   ) {
     self.property = property
     self.group = group
-    self.clash = clash
+    self.values = values
     self.witnesses = witnesses
     self.firstUnexplained = firstUnexplained
   }
@@ -43,30 +56,40 @@ public struct Finding: Hashable, Sendable {
   /// What a rule has found for the property that repeats it.
   ///
   /// - Parameter line: that of the wrong step; nil if no line alone is to blame.
-  init(_ clash: Clash, in group: GroupID, _ witnesses: [Witness], blaming line: SourcePosition?) {
+  init(_ values: Values, in group: GroupID, _ witnesses: [Witness], blaming line: SourcePosition?) {
     self.init(
-      property: clash.repeatedProperty, group: group, clash: clash, witnesses: witnesses,
+      property: values.property, group: group, values: values, witnesses: witnesses,
       firstUnexplained: line)
   }
 
   /// Refutes a step.
-  package init(group: GroupID, step: Witness, nearMisses: [NearMiss], causes: [Witness]) {
+  package init(group: GroupID, step: Witness, values: Values, causes: [Witness]) {
     self.init(
-      property: nil, group: group, clash: .brokenRules(nearMisses), witnesses: causes + [step],
+      property: nil, group: group, values: values, witnesses: causes + [step],
       firstUnexplained: step.position)
   }
 
   /// Refutes an event; causes on the event's own line are left out.
-  init(of event: TraceEvent, _ shown: Statement, _ nearMisses: [NearMiss], causes: [Witness]) {
+  init(of event: TraceEvent, _ shown: Statement, _ values: Values, causes: [Witness]) {
     self.init(
-      group: event.group, step: event.witness(shown), nearMisses: nearMisses,
+      group: event.group, step: event.witness(shown), values: values,
       causes: causes.filter { $0.position != event.position })
   }
 
-  /// The step as the six rules contradict it, if the record of terms has found it.
-  package var recorded: FaultyStep? {
-    get { recordedSteps.first }
-    set { recordedSteps = newValue.asList }
+  /// Says whose wrong step the values are about.
+  package func taken(by server: ServerID, in term: Term) -> Finding {
+    var finding = self
+    finding.actor = server
+    finding.term = term
+    return finding
+  }
+
+  /// The server that has taken the wrong step.
+  package var culprit: ServerID { actor ?? server }
+
+  /// Whether two violations say the same, whichever lines show it.
+  package func hasValues(of other: Finding) -> Bool {
+    values == other.values && actor == other.actor && term == other.term
   }
 
   package var isRefutation: Bool { property == nil }
@@ -74,6 +97,13 @@ public struct Finding: Hashable, Sendable {
   func assuming(_ premise: Needs) -> Finding {
     var finding = self
     finding.premises.formUnion(premise)
+    return finding
+  }
+
+  /// The same finding, which is proven only if something else is true.
+  func needing(_ open: Needs) -> Finding {
+    var finding = self
+    finding.needs = open
     return finding
   }
 
@@ -109,6 +139,11 @@ public struct Finding: Hashable, Sendable {
     set { witnesses = newValue + [step] }
   }
 
+  mutating func rest(on facts: [Witness]) {
+    evidence = facts
+    causes = facts.filter { $0.position != step.position }
+  }
+
   mutating func add(trigger line: Witness?) {
     guard let line, line.position != position else { return }
     trigger = line
@@ -117,19 +152,23 @@ public struct Finding: Hashable, Sendable {
 
   // MARK: - Rules
 
-  /// The actions that come closest to explaining a refuted step, closest first; empty for a violated property.
-  package var nearMisses: [NearMiss] {
-    get { if case .brokenRules(let misses) = clash { misses } else { [] } }
-    set { clash = .brokenRules(newValue) }
+  /// One finding for each rule that a refuted line breaks, the closest first; empty for a violated property.
+  package var breaches: [Finding] {
+    guard isRefutation, rule != nil else { return [] }
+    var closest = self
+    closest.furtherBreaches = []
+    return [closest] + furtherBreaches
   }
 
   /// The rules that the step breaks, or that state the same requirement as the property.
-  package var rules: [Rule] { property?.rules ?? nearMisses.map(\.rule) }
+  package var rules: [Rule] { property?.rules ?? breaches.compactMap(\.rule) }
 
-  package var rule: Rule? { property?.rule ?? nearMisses.first?.rule }
+  package var rule: Rule? {
+    property == nil ? listedRule ?? ruleOfValues : property?.rule
+  }
 
   /// The property that it violates, or that repeats the rule which the record of terms finds broken.
-  var threatenedProperty: PropertyKind? { property ?? recorded?.clash?.repeatedProperty }
+  var threatenedProperty: PropertyKind? { property ?? violation?.property }
 
   /// Whether it is what a wrong step leads to.
   var isHarm: Bool { property?.isSymptom == true || Damage(property) != nil }
@@ -138,7 +177,7 @@ public struct Finding: Hashable, Sendable {
   ///
   /// A server that obeys a leader who should not have been elected removes committed entries.
   package var isSymptom: Bool {
-    property?.isSymptom ?? nearMisses.allSatisfy { $0.rule == .committedNotTruncated }
+    property?.isSymptom ?? rules.allSatisfy { $0 == .committedNotTruncated }
   }
 }
 
@@ -147,7 +186,7 @@ extension Finding: SampledFinding {
     let cited = isRefutation ? [server] : witnesses.map(\.server).uniqued.sorted()
     return FindingSort(
       rules: brokenRules.map(\.name) + ["\(premises.rawValue)"], group: group,
-      servers: clash.distinctServers + cited)
+      servers: values.distinctServers + cited)
   }
 }
 

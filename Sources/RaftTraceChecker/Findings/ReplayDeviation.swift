@@ -8,7 +8,7 @@ package struct ReplayDeviation: Hashable, Sendable {
   package let rule: Rule
   /// The argument of `--dialect` that accepts these steps, such as `asksItself=true`; nil if there is none.
   package let dialect: String?
-  /// The first lines in the order of reading, each with one near miss; there is at least one.
+  /// The first lines in the order of reading, each with one breach; there is at least one.
   package internal(set) var lines: [Finding]
   /// The number of all lines.
   package internal(set) var count: Int

@@ -2,8 +2,8 @@
 ///
 /// Its definition answers one question: can a run that breaks only this rule break safety? If it can, it has a `harm`, and
 /// breaking the rule is a violation. If it cannot, it has a `harmlessness`, and breaking the rule is a deviation. A rule
-/// with both has a harmless form, which the code that tests it marks with `NearMiss.harmless(if:)`. Where the trace
-/// leaves the form open, or the step is a `RiskyStep`, the code uses `NearMiss.inDoubt()`, and no report calls the step safe.
+/// with both has a harmless form, which the code that tests it marks as `Gravity.harmless`. Where the trace
+/// leaves the form open, or the step is a `RiskyStep`, the code uses `Gravity.inDoubt`, and no report calls the step safe.
 ///
 /// Each `harmlessness` is the core of a proof, for runs that keep all other rules. `RuleSearchTests` covers those about terms, roles,
 /// votes and logs: its servers may enter any later term, step down, vote for themselves and remove what their leader lacks at any time.

@@ -47,12 +47,12 @@ struct ViolationAnnouncer {
   /// For each violation, the index in `announced` of the one that it repeats.
   ///
   /// More lines can change a violation's witnesses or the order of its servers. So equal violations are paired first, then
-  /// those with the same clash, and last those with two leaders in the same term or with a common line.
+  /// those with the same values, and last those with two leaders in the same term or with a common line.
   private func partners(of violations: [Finding]) -> [Int?] {
     let likenesses: [(Finding, Finding) -> Bool] = [
-      { $0 == $1 }, { $0.clash == $1.clash },
+      { $0 == $1 }, { $0.hasValues(of: $1) },
       { a, b in
-        if case .twoLeaders(_, _, let first) = a.clash, case .twoLeaders(_, _, let second) = b.clash {
+        if case .twoLeaders(_, _, let first) = a.values, case .twoLeaders(_, _, let second) = b.values {
           return first == second
         }
         return a.witnesses.contains { line in b.witnesses.contains { $0.position == line.position } }

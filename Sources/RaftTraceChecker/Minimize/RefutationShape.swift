@@ -19,7 +19,7 @@ struct RefutationShape: Hashable {
   /// - Parameter comparesMessages: whether the trace shows the messages that servers receive.
   init(_ refutation: Finding, comparesMessages: Bool) {
     rule = refutation.rule
-    difference = Self.difference(refutation.nearMisses.first)
+    difference = Self.difference(in: refutation)
     guard comparesMessages else { return }
     if case .sent(let sent) = refutation.shown {
       message = sent.body.type
@@ -33,8 +33,8 @@ struct RefutationShape: Hashable {
   /// Whether a trace may need its volatile state to show this.
   var needsVolatileState: Bool { rule?.needsVolatileState ?? false }
 
-  private static func difference(_ miss: NearMiss?) -> Difference {
-    switch (miss?.expected, miss?.found) {
+  private static func difference(in refutation: Finding) -> Difference {
+    switch (refutation.expected, refutation.found) {
     case (.term(let expected), .term(let found)): found < expected ? .lowerTerm : .higherTerm
     case (.index(let expected), .index(let found)): found < expected ? .lowerIndex : .higherIndex
     case (.position(let expected), .position(let found)):

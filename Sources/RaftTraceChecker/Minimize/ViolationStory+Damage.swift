@@ -19,7 +19,7 @@ extension ViolationStory {
 
 extension ViolationTarget {
   init?(_ finding: Finding) {
-    let ofProperty = finding.property.map { Self.property($0, clash: finding.clash.name) }
+    let ofProperty = finding.property.map { Self.property($0, clash: finding.values.name) }
     guard let target = ofProperty ?? finding.rule.map(Self.step) else { return nil }
     self = target
   }

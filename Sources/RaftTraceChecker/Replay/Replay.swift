@@ -69,7 +69,7 @@ package struct Replay {
     include(event, slot: slot, input: input)
     if dialect.isComplete { latestKinds.note(event.kind) }
     if !dialect.needs.denies(.oneCluster), let repeated = run.repeatedCampaigns.consider(event, slot: slot) {
-      run.findings.deviations.add(repeated.nearMisses[0], at: event) { repeated }
+      run.findings.deviations.add(repeated, at: event)
     }
     step.begin(
       event, dialect: dialect, kinds: latestKinds, lineCount: lineCount, namesProcesses: namesProcesses)

@@ -77,7 +77,7 @@ public struct CheckReport: Sendable {
   /// For each group with a violation, its wrong steps.
   var tracers: [GroupID: DamageTracer] = [:]
   /// The steps that only the six rules have proven wrong.
-  package internal(set) var faultySteps: [FaultyStep] = []
+  package internal(set) var faultySteps: [Finding] = []
   @Indirect package internal(set) var excusedStates = ExcusedStates()
   /// The finding that the report is about.
   @Indirect var cause: Finding?
@@ -150,13 +150,13 @@ public struct CheckReport: Sendable {
 
   /// The doubt about damage, or else the first.
   package var gravestDoubt: Finding? {
-    doubts.first { $0.withholdsVerdict && $0.recorded == nil } ?? doubts.first
+    doubts.first { $0.withholdsVerdict && !$0.isRecorded } ?? doubts.first
   }
 
   /// The step that makes the check inconclusive, if nothing else does.
   package var suspicion: Finding? {
     let isOnlyReason = verdict == .inconclusive && reservation == nil && (!isGuess || guess == .trusted)
-    return isOnlyReason && decisiveDoubt?.recorded != nil ? decisiveDoubt : nil
+    return isOnlyReason && decisiveDoubt?.isRecorded == true ? decisiveDoubt : nil
   }
 
   /// Derives the verdict from the results; nothing else assigns it.

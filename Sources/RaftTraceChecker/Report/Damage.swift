@@ -27,8 +27,8 @@ package enum Damage: String, CaseIterable, Sendable {
   }
 
   package init?(_ finding: Finding) {
-    let isLoss = if case .durableEntriesLost = finding.clash { true } else { false }
-    let ofStep = finding.nearMisses.first.flatMap { Damage($0.rule) }
+    let isLoss = if case .durableEntriesLost = finding.values { true } else { false }
+    let ofStep = finding.isRefutation ? finding.rule.flatMap { Damage($0) } : nil
     guard let damage = isLoss ? .lostEntry : Damage(finding.property) ?? ofStep else { return nil }
     self = damage
   }
@@ -37,7 +37,7 @@ package enum Damage: String, CaseIterable, Sendable {
 extension CheckReport {
   /// The kinds of damage that the trace proves.
   package var damage: [Damage] {
-    let rules = findings.flatMap(\.nearMisses).map(\.rule)
+    let rules = findings.filter(\.isRefutation).flatMap(\.rules)
     let shown = findings.compactMap { Damage($0) } + rules.compactMap { Damage($0) }
     return Damage.allCases.filter(shown.contains)
   }

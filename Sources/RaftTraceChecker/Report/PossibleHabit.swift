@@ -26,7 +26,7 @@ extension CheckReport {
 
 extension Finding {
   fileprivate var replacesEntryRightAfterCommit: Bool {
-    guard case .committedEntryLost = clash, let change = witnesses.last, !change.statement.isStart else {
+    guard case .committedEntryLost = values, let change = witnesses.last, !change.statement.isStart else {
       return false
     }
     return witnesses.contains { commit in

@@ -16,23 +16,28 @@ struct Allowance {
   func remainder(of finding: Finding) -> Finding? {
     guard !names.isEmpty else { return finding }
     guard finding.isRefutation else { return allowances(of: finding).isEmpty ? finding : nil }
+    let breaches = finding.breaches
+    let broken = breaches.filter { name(allowing: $0) == nil }
+    guard broken.count < breaches.count else { return finding }
+    guard let closest = broken.first else { return nil }
     var rest = finding
-    rest.nearMisses.removeAll { name(of: $0, in: finding) != nil }
-    return rest.nearMisses.isEmpty && !finding.nearMisses.isEmpty ? nil : rest
+    rest.values = closest.values
+    rest.furtherBreaches = Array(broken.dropFirst())
+    return rest
   }
 
   /// The names that allow a violation, or some rules of a refutation.
   private func allowances(of finding: Finding) -> [String] {
-    if finding.isRefutation { return finding.nearMisses.compactMap { name(of: $0, in: finding) } }
+    if finding.isRefutation { return finding.breaches.compactMap(name(allowing:)) }
     guard Damage(finding) == nil else { return [] }
     return (finding.brokenRules.map(\.name) + [finding.name]).first(where: names.contains).asList
   }
 
-  private func name(of miss: NearMiss, in step: Finding) -> String? {
-    guard Damage(miss.rule) == nil else { return nil }
-    let twins = PropertyKind.all.filter { $0.rules.contains(miss.rule) }
-    let broader = step.recorded?.fault.broaderRule?.name
-    return ([miss.rule.name] + twins.map(\.name) + broader.asList).first(where: names.contains)
+  private func name(allowing step: Finding) -> String? {
+    guard let rule = step.rule, Damage(rule) == nil else { return nil }
+    let twins = PropertyKind.all.filter { $0.rules.contains(rule) }
+    let broader = step.values.broaderRule?.name
+    return ([rule.name] + twins.map(\.name) + broader.asList).first(where: names.contains)
   }
 
   /// Both layers may find the same step, so the count is that of the layer which found more.
@@ -50,9 +55,9 @@ extension Finding {
   /// The rules whose departure it is; state that is lost in a restart breaks another rule than state that a handler changes.
   var brokenRules: [Rule] {
     let hasRestart = witnesses.dropFirst().contains(where: \.statement.isStart)
-    switch clash {
-    case .step(.forgetsVote, _, _), .voteChanged: return [hasRestart ? .restartKeepsVote : .voteIsKept]
-    case .step(.lowersTerm, _, _): return [hasRestart ? .restartKeepsTerm : .termDoesNotFall]
+    switch values {
+    case .forgetsVote, .voteChanged: return [hasRestart ? .restartKeepsVote : .voteIsKept]
+    case .lowersTerm: return [hasRestart ? .restartKeepsTerm : .termDoesNotFall]
     case .entryGap: return [.entriesContiguous]
     case .durableEntriesLost: return []
     default: return rules

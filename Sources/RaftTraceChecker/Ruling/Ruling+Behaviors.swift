@@ -160,17 +160,17 @@ extension SpecificationRules {
     guard cause.isRefutation else { return nil }
     let own = findings.filter { $0.isRefutation && $0.sharesStep(with: cause) }
     var listed: Finding?
-    switch cause.recorded?.fault {
-    case nil: listed = cause
+    switch cause.values {
+    case _ where !cause.isRecorded: listed = cause
     case _ where cause.misledCommit != nil:
       listed = findings.first { $0.isRefutation && $0.lacksMajority && $0.step == cause.misledCommit }
-    case .acceptsFromOldLeader?: listed = own.first { $0.breaks(.onlyLeaderAppends) }
+    case .acceptsFromOldLeader: listed = own.first { $0.breaks(.onlyLeaderAppends) }
     default: listed = own.first { $0.rule == cause.rule }
     }
     guard var listed else { return nil }
     // The damage or the failure shows that the step is not taken on purpose.
     listed.needs = []
-    listed.causes = listed.recorded?.refutation.causes ?? []
+    listed.rest(on: listed.evidence)
     return listed
   }
 }

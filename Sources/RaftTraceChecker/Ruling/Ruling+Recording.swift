@@ -2,7 +2,7 @@
 extension Ruling {
   /// A finding must not rest on two names of one server, or on one name of several.
   mutating func object(by names: ServerNames) {
-    refute(.distinctNames, coversSort: true) { !$0.isRefutation && $0.clash.isVoid(names.symbols) }
+    refute(.distinctNames, coversSort: true) { !$0.isRefutation && $0.values.isVoid(names.symbols) }
     leaveOpen(.oneCluster, coversSort: true) {
       !$0.isRefutation && names.isAmbiguous($0)
     }
@@ -100,13 +100,13 @@ extension Ruling {
       .matchWasAcknowledged, .matchWithinLog,
     ]
     func countsOutdated(_ line: Finding) -> Bool {
-      line.nearMisses.allSatisfy { counting.contains($0.rule) }
+      line.rules.allSatisfy(counting.contains)
         && terms.mayHaveCountedOutdatedResponse(line.server, in: line.group)
     }
     func reliesOnOutdated(_ violation: Finding) -> Bool {
-      switch violation.clash {
-      case .step(.fewVotes, let server, _), .step(.fewCopies, let server, _):
-        return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
+      switch violation.values {
+      case .fewVotes, .fewCopies:
+        return terms.mayHaveCountedOutdatedResponse(violation.culprit, in: violation.group)
       case .entryTermAheadOfServer(_, _, let term):
         return terms.mayBeMixed(term: term, in: violation.group)
       case .leaderLacksCommitted(_, _, _, let index, _, let term):

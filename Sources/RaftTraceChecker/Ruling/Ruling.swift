@@ -73,10 +73,10 @@ struct Ruling {
     let remaining = standing.compactMap(allowance.remainder)
     let proven = remaining.filter { !$0.isRefutation }
     let steps = remaining.filter(\.isRefutation)
-    let suspected = frame.doubts.filter(\.withholdsVerdict).compactMap(\.recorded?.refutation)
+    let suspected = frame.doubts.filter(\.withholdsVerdict).filter(\.isRecorded).map(\.alone)
     var report = frame
     report.allowed = allowance.departures(among: standing + suspected)
-    report.faultySteps.removeAll { allowance.remainder(of: $0.refutation) == nil }
+    report.faultySteps.removeAll { allowance.remainder(of: $0) == nil }
     report.allowedProperties = Set(standing.compactMap(\.property)).subtracting(proven.compactMap(\.property))
     report.properties = frame.properties.map { result(of: $0, proven, allowed: report.allowedProperties) }
     report.violations = listed(proven)

@@ -44,13 +44,13 @@ struct CitedHistory {
   }
 
   /// - Parameter traced: the wrong step; a server's log reports a loss of state better than it shows steps.
-  func cause(of violation: Finding, traced: FaultyStep?) -> ViolationStory.Cause {
+  func cause(of violation: Finding, traced: Finding?) -> ViolationStory.Cause {
     let isExplained = traced != nil && !report.isFromIncidentalLines(violation.group)
     if violation.property.map(Self.needsDurability.contains) == true, !isExplained {
       let story = proof + context
       let losses = discontinuities.filter { loss in
         // A later line of the same log gives the order even if the clocks disagree.
-        (precedes(loss.line) || hasLaterLine(story, than: loss.line)) && explains(loss, violation.clash)
+        (precedes(loss.line) || hasLaterLine(story, than: loss.line)) && explains(loss, violation)
       }
       if !losses.isEmpty {
         return .lostState(losses, isCertain: losses.contains(where: isProven))
@@ -59,7 +59,7 @@ struct CitedHistory {
     }
     if let traced { return .wrongStep(traced.step) }
     // A follower that removes committed entries only obeys its leader, so its step is not the cause.
-    if case .committedEntryLost = violation.clash, proof.last?.statement.changesLog == true {
+    if case .committedEntryLost = violation.values, proof.last?.statement.changesLog == true {
       return .unknown
     }
     return proof.last { $0.position == violation.firstUnexplained }.map { .wrongStep($0) } ?? .unknown
@@ -95,12 +95,12 @@ struct CitedHistory {
   }
 
   /// Whether a loss concerns the term or index that the violation is about.
-  private func explains(_ fact: any Fact, _ clash: Clash) -> Bool {
+  private func explains(_ fact: any Fact, _ violation: Finding) -> Bool {
     switch fact {
     case let loss as TermLoss:
-      guard let term = clash.term else { return loss.after == .zero || isInProof(loss) }
+      guard let term = violation.repeatedTerm else { return loss.after == .zero || isInProof(loss) }
       return loss.before >= term && loss.after <= term
-    case let loss as LogLoss: return clash.index.map { loss.after < $0 } ?? false || isInProof(loss)
+    case let loss as LogLoss: return violation.index.map { loss.after < $0 } ?? false || isInProof(loss)
     default: return fact is ReportedProblem
     }
   }
@@ -181,7 +181,7 @@ struct CitedHistory {
       }
       guard let last, !proof.contains(where: { $0.position == last.position }) else { return nil }
       return ViolationStory.Consequence(
-        step: step(last, .context), clash: violation.clash, violation: violation)
+        step: step(last, .context), violation: violation)
     }
     return order.sorted(ends.map(\.step)).map(\.position).uniqued.flatMap { line in
       ends.filter { $0.step.position == line }
@@ -240,13 +240,13 @@ extension Witness {
   }
 }
 
-extension Clash {
+extension Finding {
   /// The term in which a vote or an election was repeated.
-  fileprivate var term: Term? {
-    switch self {
-    case .twoLeaders(_, _, let term), .step(.votesTwice, _, let term), .step(.forgetsVote, _, let term),
-      .voteChanged(_, _, _, let term),
-      .entriesDiffer(_, let term), .step(.lowersTerm(let term, _, _), _, _), .durableTermLost(_, let term, _):
+  fileprivate var repeatedTerm: Term? {
+    switch values {
+    case .votesTwice, .forgetsVote: term
+    case .twoLeaders(_, _, let term), .voteChanged(_, _, _, let term), .entriesDiffer(_, let term),
+      .lowersTerm(let term, _, _), .durableTermLost(_, let term, _):
       term
     default: nil
     }
@@ -254,10 +254,11 @@ extension Clash {
 
   /// The highest index that must have been on a majority's disks.
   package var index: LogIndex? {
-    switch self {
+    switch values {
+    case _ where isRefutation: nil
     case .committedEntryLost(_, let index, _), .leaderLacksCommitted(_, _, _, let index, _, _),
       .differentEntriesCommitted(let index, _, _), .commitBeyondLog(_, let index, _),
-      .step(.lowersCommit(let index, _), _, _),
+      .lowersCommit(let index, _),
       .stateHashesDiffer(let index, _, _), .durableEntriesLost(_, let index, _),
       .acknowledgedWriteLost(let index, _, _):
       index

@@ -3,8 +3,8 @@ extension Finding {
 
   /// The entries that the broken rule compares.
   var disputedEntries: [LogEntry] {
-    guard let miss = nearMisses.first else { return clash.disputedEntries }
-    switch (miss.rule, miss.expected, miss.found) {
+    guard isRefutation else { return values.disputedEntries }
+    switch (rule, expected, found) {
     case (.commitNeedsCurrentTerm, _, .term(let term)?):
       return shown.commitIndex.asList.map { LogEntry(index: $0, term: .known(term)) }
     case (.commitNeedsCurrentTerm, _, _), (.commitNeedsQuorum, _, _), (.followerCommitBound, _, _):
@@ -15,7 +15,7 @@ extension Finding {
       (.committedNotTruncated, .index(let index)?, _):
       return [LogEntry(index: index, term: .unknown)]
     default:
-      return [miss.expected, miss.found].compactMap { value in
+      return [expected, found].compactMap { value in
         guard case .position(let entry)? = value else { return nil }
         return LogEntry(index: entry.index, term: .known(entry.term))
       }
@@ -23,12 +23,12 @@ extension Finding {
   }
 }
 
-extension Clash {
+extension Values {
   fileprivate var disputedEntries: [LogEntry] {
     switch self {
-    case .step(.votesForStaleLog(_, let theirs, let own), _, _):
+    case .votesForStaleLog(_, let theirs, let own):
       [theirs, own].compactMap { end in end.index.value.map { LogEntry(index: $0, term: end.term) } }
-    case .step(.commitsOldTerm(let entry, _), _, _): [entry]
+    case .commitsOldTerm(let entry, _): [entry]
     case .leaderLacksCommitted(_, _, _, let index, let term, _):
       [LogEntry(index: index, term: term)]
     case .differentEntriesCommitted(_, let first, let second): [first, second]
@@ -37,7 +37,7 @@ extension Clash {
     case .acknowledgedBehindOther(_, _, let previous, let own):
       ([previous.term] + own.asList).map { LogEntry(index: previous.index, term: .known($0)) }
     case .committedEntryLost(_, _, let index), .committedBeyondVerified(_, let index, _, _),
-      .step(.fewCopies(let index, _), _, _), .durableEntriesLost(_, let index, _):
+      .fewCopies(let index, _), .durableEntriesLost(_, let index, _):
       [LogEntry(index: index, term: .unknown)]
     default: []
     }

@@ -16,10 +16,11 @@ package struct StepInputs {
     events = own[...last].filter { $0.group == own[last].group }
     self.step = step
     // A restart is only the context of a step that the six rules blame for another reason than a lost promise.
-    let ignoresRestarts = story.traced.map { $0.fault.rule != .voteIsKept && !$0.fault.isInRestart } ?? false
+    let ignoresRestarts =
+      story.traced.map { $0.values.rule != .voteIsKept && !$0.values.isInRestart } ?? false
     cited = Set(story.steps.filter { !ignoresRestarts || $0.statement?.isStart != true }.map(\.position))
     trigger = story.subject.trigger?.position
-    switch (story.traced?.fault, own[last].kind) {
+    switch (story.traced?.values, own[last].kind) {
     case (.commitsOutOfOrder?, _), (.appendsAfterSteppingDown?, _), (_, .clientReturned):
       endsEarlierWork = true
     default: endsEarlierWork = false

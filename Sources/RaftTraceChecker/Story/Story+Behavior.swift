@@ -30,7 +30,7 @@ extension Story {
         step.part = .wrongStep
       } else if state.number == damage, wrong.isKnownBelow(state.number) {
         step.part = .damage
-        step.harm = fault?.damage?.clash
+        step.harm = fault?.damage
       }
       return step
     }

@@ -40,7 +40,7 @@ package struct Story: Sendable {
     /// Whether the story is proven without this step.
     package var isContext = false
     /// The violation that shows at this step.
-    package var harm: Clash?
+    package var harm: Finding?
   }
 
   package let group: GroupID

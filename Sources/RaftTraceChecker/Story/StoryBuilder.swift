@@ -24,7 +24,7 @@ struct StoryBuilder {
   ///   - lines: the proof with its cause and context, in order.
   ///   - traced: the cause, if the six rules found it.
   init(
-    _ subject: Finding, lines: [ViolationStory.Step], traced: FaultyStep? = nil,
+    _ subject: Finding, lines: [ViolationStory.Step], traced: Finding? = nil,
     _ report: CheckReport, _ order: StepOrder
   ) {
     self.subject = subject
@@ -60,7 +60,7 @@ struct StoryBuilder {
         step.part = .wrongStep
       } else if line == end?.position {
         step.part = .damage
-        step.harm = subject.isRefutation ? nil : subject.clash
+        step.harm = subject.isRefutation ? nil : subject
       }
       return step
     }
@@ -80,7 +80,7 @@ struct StoryBuilder {
 
   /// Adds the lines at which later violations show, and the decisions that clash in them.
   mutating func add(damage: [ViolationStory.Consequence]) {
-    let shown = damage.filter { $0.clash.shows(at: $0.step.statement) }
+    let shown = damage.filter { $0.violation.values.shows(at: $0.step.statement) }
     let isDamageItself = Damage(subject.property) != nil
     let gravest = isDamageItself ? nil : shown.first { Damage($0.violation.property) != nil } ?? shown.last
     // The line of the gravest damage may have been added as an origin.
@@ -90,12 +90,12 @@ struct StoryBuilder {
       steps.append(
         Story.Step(
           position: consequence.step.position, facts: [consequence.step], part: .damage, rank: rank.rawValue,
-          harm: consequence.clash))
+          harm: consequence.violation))
     }
     if gravest == nil, !isDamageItself { addElectionByWrongVote() }
     for consequence in gravest.asList + shown where Damage(consequence.violation.property) != nil {
       let rank: Rank = consequence.violation == gravest?.violation ? .clashingDecision : .lesserDamage
-      for decision in decisions(in: consequence.clash) {
+      for decision in decisions(in: consequence.violation) {
         add(decision.witness, rank, before: consequence.step)
       }
     }
@@ -114,7 +114,7 @@ struct StoryBuilder {
   /// Adds the other leader of a term, which may have been elected before the wrong step.
   mutating func addRivalLeaders(in consequences: [Finding]) {
     for violation in consequences where violation.property == .electionSafety {
-      for election in decisions(in: violation.clash) { add(election.witness, .clashingDecision, before: end) }
+      for election in decisions(in: violation) { add(election.witness, .clashingDecision, before: end) }
     }
   }
 
@@ -143,16 +143,16 @@ struct StoryBuilder {
     steps.append(Story.Step(position: line.position, facts: [line], rank: rank.rawValue, isContext: true))
   }
 
-  private func decisions(in clash: Clash) -> [TermDecisions.Decision] {
+  private func decisions(in violation: Finding) -> [TermDecisions.Decision] {
     let decisions: [TermDecisions.Decision?] =
-      switch clash {
+      switch violation.values {
       case .twoLeaders(let a, let b, let term): [a, b].map { record.leadership(of: $0, in: term) }
       case .leaderLacksCommitted(let leader, let term, _, let index, let entryTerm, _):
         [
           record.commit(of: index, since: entryTerm.value ?? .zero),
           record.leadership(of: leader, in: term),
         ]
-      default: [clash.index.flatMap { record.commit(of: $0) }]
+      default: [violation.index.flatMap { record.commit(of: $0) }]
       }
     return decisions.compactMap(\.self)
   }
@@ -209,17 +209,17 @@ extension Statement {
   }
 }
 
-extension Clash {
+extension Values {
   /// Whether the line that completes the violation shows the harm itself.
   fileprivate func shows(at statement: Statement?) -> Bool {
     switch (self, statement) {
     case (_, nil): false
-    case (.twoLeaders, .becameLeader?), (.twoLeaders, .leads?), (.step(.votesTwice, _, _), .voted?),
-      (.step(.votesForStaleLog, _, _), .voted?),
+    case (.twoLeaders, .becameLeader?), (.twoLeaders, .leads?), (.votesTwice, .voted?),
+      (.votesForStaleLog, .voted?),
       (.leaderLacksCommitted, .becameLeader?), (.leaderLacksCommitted, .leads?),
       (.leaderLacksCommitted, .committed?),
-      (.committedEntryLost, .truncated?), (.step(.removesAsLeader, _, _), .truncated?),
-      (.step(.fewCopies, _, _), .committed?),
+      (.committedEntryLost, .truncated?), (.removesAsLeader, .truncated?),
+      (.fewCopies, .committed?),
       (.differentEntriesCommitted, _), (.entriesDiffer, _), (.predecessorsDiffer, .entryFollows?),
       (.stateHashesDiffer, .stateHash?), (.acknowledgedWriteLost, _), (.notLinearizable, .clientAnswered?):
       true

@@ -55,9 +55,9 @@ public struct ViolationStory: Sendable {
   /// Nil unless one step is to blame.
   package let fault: Fault?
   /// A commit without a quorum, for which the run does not say whether to blame the leader or a follower.
-  package let sharedBlame: FaultyStep?
+  package let sharedBlame: Finding?
   /// Why the wrong step is to blame, if the six rules found it.
-  package let traced: FaultyStep?
+  package let traced: Finding?
   /// These steps, with the origins of their facts and the damage, as every output shows them.
   package let told: Story
   /// The lines of that story without the later damage.
@@ -66,7 +66,6 @@ public struct ViolationStory: Sendable {
   /// The line at which a later violation shows.
   package struct Consequence: Sendable {
     let step: Step
-    package let clash: Clash
     package let violation: Finding
   }
 
@@ -78,9 +77,9 @@ public struct ViolationStory: Sendable {
   /// Whether the subject is only a consequence of the step that the six rules have found.
   package var isTracedBack: Bool { Self.isTracedBack(traced, from: subject) }
 
-  private static func isTracedBack(_ step: FaultyStep?, from subject: Finding) -> Bool {
+  private static func isTracedBack(_ step: Finding?, from subject: Finding) -> Bool {
     guard let step, !subject.isRefutation else { return false }
-    return step.clash != subject.clash
+    return !step.amounts(to: subject)
   }
 
   /// The step that is to blame, which may be a restart that loses state.
@@ -116,7 +115,7 @@ public struct ViolationStory: Sendable {
       }
     } else {
       let found = report.tracedCause(of: subject)
-      sharedBlame = found?.mayBeMisled == true ? found : nil
+      sharedBlame = found?.circumstances.mayBeMisled == true ? found : nil
       cause = sharedBlame == nil ? search.cause(of: subject, traced: found) : .unknown
       let blamesStep = if case .wrongStep = cause { true } else { false }
       traced = blamesStep ? found : nil
@@ -147,7 +146,7 @@ public struct ViolationStory: Sendable {
     self.told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)
   }
 
-  private static func blame(_ cause: Cause, _ traced: FaultyStep?, _ subject: Finding) -> Story.Blame {
+  private static func blame(_ cause: Cause, _ traced: Finding?, _ subject: Finding) -> Story.Blame {
     switch cause {
     case .wrongStep(let step):
       // Of a step that violates a property by itself, only the explanation is a guess.

@@ -53,7 +53,7 @@ struct BlameTests {
         expectNotTooEarly(blame)
         if ProcessInfo.processInfo.environment["BLAME"] != nil {
           let distance = blame.distance.map { "\($0)" } ?? "-"
-          let requirement = blame.refutation.map { $0.nearMisses[0].rule.name } ?? "-"
+          let requirement = blame.refutation.map { $0.name } ?? "-"
           print("BLAME\t\(name)\t\(form)\t\(seed)\t\(blame.firstWrongStep ?? 0)\t\(distance)\t\(requirement)")
         }
       }

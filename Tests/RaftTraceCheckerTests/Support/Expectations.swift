@@ -57,7 +57,7 @@ extension CheckReport {
   /// The violated properties and the rules that the replay found broken, each with its lines.
   var alarms: [String] {
     violations.map { "\($0.name) at \($0.witnesses.map(\.position.line))" }
-      + (conformance?.refutations ?? []).map { "\($0.nearMisses.map(\.rule.name)) at \($0.position.line)" }
+      + (conformance?.refutations ?? []).map { "\($0.rules.map(\.name)) at \($0.position.line)" }
   }
 
   /// The lines that witness the violations of a property, as `file:line`.

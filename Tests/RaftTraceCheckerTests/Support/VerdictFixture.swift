@@ -52,6 +52,6 @@ extension CheckReport {
 
   /// The requirements that failed at the first line that the replay rejects.
   var failedRequirements: [Rule] {
-    conformance?.departures.first?.nearMisses.map(\.rule) ?? []
+    conformance?.departures.first?.rules ?? []
   }
 }

@@ -111,7 +111,7 @@ struct ConversionTests {
     #expect(converted.files[0].text.contains(#""payload":"x=1""#))
     #expect(converted.files[0].text.utf8.count < 600)
     let result = try converted.check()
-    #expect(result.report.violations.map(\.clash) == (try trace.check().report.violations.map(\.clash)))
+    #expect(result.report.violations.map(\.values) == (try trace.check().report.violations.map(\.values)))
     let bytes = Array(long.utf8)
     #expect(result.symbols.text(of: PayloadHash(of: bytes.span)) == long.prefix(14) + "…" + long.prefix(14))
   }

@@ -34,8 +34,9 @@ enum HostileText {
     }
     let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
-      clash: .step(.votesTwice(first: ServerID(1), second: ServerID(2)), by: ServerID(0), in: Term(1)),
-      witnesses: witnesses)
+      values: .votesTwice(first: ServerID(1), second: ServerID(2)),
+      witnesses: witnesses
+    ).taken(by: ServerID(0), in: Term(1))
     return (trace, [violation])
   }
 }

@@ -105,7 +105,7 @@ enum SampleTraces {
     let n2 = trace.id("n2")
     let n3 = trace.id("n3")
     let violation = Finding(
-      property: .electionSafety, group: GroupID(0), clash: .twoLeaders(n1, n3, Term(4)),
+      property: .electionSafety, group: GroupID(0), values: .twoLeaders(n1, n3, Term(4)),
       witnesses: [
         Witness(position: first, server: n2, statement: .voted(candidate: n1, Term(4))),
         Witness(position: firstWin, server: n1, statement: .becameLeader(Term(4))),

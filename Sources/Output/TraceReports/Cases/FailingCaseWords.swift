@@ -61,9 +61,7 @@ struct FailingCaseWords {
   /// Where the paper states the rule that the step breaks.
   var reference: String {
     let story = failing.story
-    if let miss = (story.traced?.refutation ?? story.subject).nearMisses.first {
-      return miss.rule.reference
-    }
+    if let rule = (story.traced ?? story.subject).breaches.first?.rule { return rule.reference }
     if failing.step.statement.isStart { return Rule.restartKeepsLog.reference }
     return story.subject.property.map { PropertyDescription($0).reference }
       ?? ConformanceDescription.reference
@@ -91,7 +89,7 @@ struct FailingCaseWords {
 
   /// What the step's line states.
   private var stated: String {
-    if case .followerLeads? = failing.story.traced?.fault, let message = failing.sent {
+    if case .followerLeads? = failing.story.traced?.values, let message = failing.sent {
       return sends(message)
     }
     switch failing.step.statement {

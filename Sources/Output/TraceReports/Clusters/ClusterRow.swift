@@ -134,7 +134,7 @@ package struct ClusterRow: Sendable {
     if standing >= .warned { uncheckedParts = context.uncheckedParts(of: result.report) }
     isModel = result.report.recording.kind == .model
     if standing == .violates {
-      let steps = (result.report.conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.rule.name)
+      let steps = (result.report.conformance?.refutations ?? []).flatMap(\.rules).map(\.name)
       brokenRules = (finding.asList + steps).map(Rule.displayName(for:)).uniqued
       showsDamage = !result.report.damage.isEmpty
     }

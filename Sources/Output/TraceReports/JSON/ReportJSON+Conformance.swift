@@ -41,18 +41,18 @@ extension ReportJSON {
     writer.member("server", names[refutation.server])
     writer.place(of: refutation.position, context.symbols)
     writer.member("says", sentences.wrongStep(of: refutation))
-    writer.objects("nearest", refutation.nearMisses) { write($1, to: &$0) }
+    writer.objects("nearest", refutation.breaches) { write(breach: $1, to: &$0) }
     write(refutation.causes, as: "because", to: &writer)
     writer.member("missingStep", refutation.missingStep?.step.rawValue)
   }
 
-  private func write(_ nearMiss: NearMiss, to writer: inout JSONWriter) {
-    let rule = nearMiss.rule
+  private func write(breach: Finding, to writer: inout JSONWriter) {
+    guard let rule = breach.rule else { return }
     writer.member("step", rule.step.rawValue)
     writer.member("name", rule.name)
     writer.member("requirement", rule.formula)
     writer.member("reference", rule.reference)
-    writer.member("expected", sentences.expectation(nearMiss))
-    writer.member("found", sentences.finding(nearMiss))
+    writer.member("expected", sentences.expectation(breach))
+    writer.member("found", sentences.finding(breach))
   }
 }

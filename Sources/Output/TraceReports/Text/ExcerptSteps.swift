@@ -19,7 +19,7 @@ struct ExcerptSteps {
     let words = StepWords(Sentences(symbols: symbols))
     let decisive = Array(zip(story.told?.steps ?? [], story.steps)).filter { $0.0.part != .origin }
     let damage = summary.minimization.damage?.findings(in: summary.report).first { !$0.isRefutation }
-    let isDamageTold = decisive.contains { $0.0.harm != nil && $0.0.harm == damage?.clash }
+    let isDamageTold = decisive.compactMap(\.0.harm).contains { damage?.hasValues(of: $0) == true }
     var lines = Array(zip(excerpt.lines.map(\.event), excerpt.states(summary.report, symbols)))
     hasSeveralFiles = Set(lines.map(\.0.position.file)).count > 1
     if hasSeveralFiles { lines = Self.byTerm(lines) }

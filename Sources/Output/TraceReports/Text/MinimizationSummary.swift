@@ -112,7 +112,7 @@ package struct MinimizationSummary {
     case .property(let property, let kind):
       report = report.restricted(to: [property])
       report.conformance = nil
-      report.violations.removeAll { $0.clash.name != kind }
+      report.violations.removeAll { $0.values.name != kind }
     case .step(let requirement):
       report.violations = []
       report.conformance?.refutations.removeAll { $0.rule != requirement }

@@ -105,7 +105,7 @@ extension ReportText {
   /// The `explain` command for the first violated property, or else for the requirement of the nearest step.
   private var explainViolation: [ShellCommand] {
     let violated = report.properties.first { $0.status == .violated }?.kind.name
-    let requirement = report.conformance?.refutations.first?.nearMisses.first?.rule.displayName
+    let requirement = report.conformance?.refutations.first?.rule?.displayName
     return [.explain(violated ?? requirement ?? ConformanceDescription.name)]
   }
 }

@@ -25,7 +25,7 @@ extension ReportText {
         .location(sentences.location(refutation.position)), subject(refutation),
       ])
     if !isShown { page.flow([shown(refutation)], indent: 2, hanging: 4) }
-    writeNearMisses(refutation, to: &page)
+    writeRequirements(refutation, to: &page)
     writeCauses(refutation, besides: violation.witnesses, to: &page)
     page.blank()
     guard !report.consequences(of: refutation).isEmpty else { return }
@@ -40,10 +40,10 @@ extension ReportText {
         TextSpan("– " + report.qualified(sentences.fault(refutation))),
       ], hanging: 4)
     page.flow([.location(sentences.location(refutation.position)), shown(refutation)], indent: 2, hanging: 4)
-    if !refutation.nearMisses.isEmpty {
+    if !refutation.breaches.isEmpty {
       page.blank()
       page.flow([TextSpan("Closest matching steps", .heading), subject(refutation)])
-      writeNearMisses(refutation, to: &page)
+      writeRequirements(refutation, to: &page)
     }
     writeCauses(refutation, to: &page)
     guard !report.consequences(of: refutation).isEmpty else { return }
@@ -61,15 +61,14 @@ extension ReportText {
     return TextSpan(group + sentences.wrongStep(of: refutation))
   }
 
-  private func writeNearMisses(_ refutation: Finding, to page: inout TextPage) {
-    let nearMisses = refutation.nearMisses
-    let column = 4 + (nearMisses.map { $0.rule.step.rawValue.count }.max() ?? 0)
-    for nearMiss in nearMisses {
+  private func writeRequirements(_ refutation: Finding, to page: inout TextPage) {
+    let column = 4 + (refutation.rules.map { $0.step.rawValue.count }.max() ?? 0)
+    for (rule, breach) in zip(refutation.rules, refutation.breaches) {
       page.entry(
-        TextSpan(nearMiss.rule.step.rawValue), column: column,
+        TextSpan(rule.step.rawValue), column: column,
         [
-          TextSpan(sentences.sentence(nearMiss)),
-          TextSpan("(\(nearMiss.rule.reference))", .remark, isUnbroken: true),
+          TextSpan(sentences.requirement(of: breach)),
+          TextSpan("(\(rule.reference))", .remark, isUnbroken: true),
         ])
     }
     if refutation.missingStep != nil { page.paragraph(sentences.absence(in: refutation), indent: 2) }

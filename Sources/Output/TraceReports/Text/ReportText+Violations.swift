@@ -99,7 +99,7 @@ extension ReportText {
 extension Finding {
   /// The server that truncated committed entries, as a follower does with entries that conflict with its leader's (Raft §5.3).
   fileprivate var obeyingServer: ServerID? {
-    guard case .committedEntryLost(let server, _, _) = clash, case .truncated? = witnesses.last?.statement
+    guard case .committedEntryLost(let server, _, _) = values, case .truncated? = witnesses.last?.statement
     else {
       return nil
     }

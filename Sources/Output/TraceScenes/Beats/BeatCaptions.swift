@@ -57,17 +57,17 @@ struct BeatCaptions {
   }
 
   /// What a user of the cluster would suffer from; nil for the breach of a lesser property.
-  func harm(_ clash: Clash) -> String? {
-    switch clash {
+  func harm(_ violation: Finding) -> String? {
+    switch violation.values {
     case .twoLeaders(_, _, let term): "term \(term) has two leaders"
-    case .step(.votesTwice, let voter, let term): "\(sentences.name(voter)) has voted twice in term \(term)"
+    case .votesTwice: "\(sentences.name(violation.culprit)) has voted twice in term \(violation.term)"
     case .leaderLacksCommitted(_, let term, _, let index, _, _):
       "the leader of term \(term) lacks committed entry \(index)"
     case .committedEntryLost: "a committed entry is lost"
     case .differentEntriesCommitted(let index, _, _): "index \(index) has two committed entries"
     case .entriesDiffer(let index, _) where argument.comparesCommands:
       "two entries share index \(index) and a term"
-    case .step(.removesAsLeader, _, _): "a leader has removed its own entries"
+    case .removesAsLeader: "a leader has removed its own entries"
     case .stateHashesDiffer: "the state machines differ"
     case .acknowledgedWriteLost: "an acknowledged write is lost"
     default: nil

@@ -135,7 +135,7 @@ struct BehaviorBeats {
   private mutating func explain(_ damage: Damage) {
     let property = damage.violation.name
     let captions = BeatCaptions(argument: beats.argument, sentences: sentences)
-    let harm = captions.harm(damage.violation.clash)
+    let harm = captions.harm(damage.violation)
     for i in beats.all.indices where beats.all[i].place == damage.place {
       beats.all[i].part = .damage
       beats.all[i].detail = "\(property) fails"

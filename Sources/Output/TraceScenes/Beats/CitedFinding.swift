@@ -17,8 +17,8 @@ struct CitedFinding: Sendable {
 
   let story: Story
   private(set) var argument: StoryArgument
-  /// What the violated property states; nil for a step that no rule explains.
-  private(set) var clash: Clash?
+  /// Nil for a step that no rule explains.
+  private(set) var violation: Finding?
   /// In the report's order.
   let lines: [Line]
 
@@ -35,10 +35,10 @@ struct CitedFinding: Sendable {
       self.init(story, StoryArgument(refutation, words.sentences), words)
     } else if let property = subject {
       self.init(story, StoryArgument(property, words.sentences), words)
-      clash = property.clash
+      self.violation = property
       if let traced = violation?.traced, violation?.isTracedBack == true {
-        if traced.clash != nil {
-          argument = StoryArgument(traced.refutation, words.sentences)
+        if traced.violation != nil {
+          argument = StoryArgument(traced, words.sentences)
           argument.isTraced = true
         }
         argument.take(traced, words.sentences)

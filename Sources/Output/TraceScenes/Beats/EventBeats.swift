@@ -205,7 +205,7 @@ struct EventBeats {
       drafts[i].beat.detail = damage.step.harm.flatMap(captions.harm)
     }
     let gravest = drafts.map(\.beat).filter { $0.part == .damage }.min { $0.rank < $1.rank }
-    let headingStatesDamage = finding.clash.flatMap(captions.harm) != nil || beats.argument.isTraced
+    let headingStatesDamage = finding.violation.flatMap(captions.harm) != nil || beats.argument.isTraced
     if !headingStatesDamage { beats.damage = gravest?.detail.map { "Later, \($0)." } }
   }
 

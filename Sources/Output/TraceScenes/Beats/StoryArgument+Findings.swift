@@ -11,10 +11,10 @@ extension StoryArgument {
   private init(step refutation: Finding, _ sentences: Sentences) {
     let words = sentences.explanation(of: refutation)
     let comparisons = Comparisons(server: refutation.server, sentences: sentences)
-    let miss = refutation.nearMisses.first
     self =
-      miss.flatMap { comparisons.of(refutation, $0) }
-      ?? comparisons.fallback(refutation.witnesses, values: [miss?.expected, miss?.found].compactMap { $0 })
+      comparisons.of(refutation)
+      ?? comparisons.fallback(
+        refutation.witnesses, values: [refutation.expected, refutation.found].compactMap { $0 })
     conclusion = conclusion ?? words.cause
     rule = rule ?? words.rule
     reason = words.cause?.firstSentence ?? words.headline
@@ -22,7 +22,7 @@ extension StoryArgument {
     let lines = [trigger == nil ? nil : refutation.trigger?.position, refutation.position]
     let callers = lines.compactMap { $0?.caller }.uniqued.map { VisibleText.escaped(sentences.symbols[$0]) }
     code = callers.isEmpty ? nil : callers.joined(separator: ", then ")
-    if [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule) { distrustsMessage = true }
+    if [.requestShowsOwnLog, .entriesSentAreOwn].contains(refutation.rule) { distrustsMessage = true }
   }
 
   private init(violation: Finding, _ sentences: Sentences) {
@@ -32,7 +32,7 @@ extension StoryArgument {
       return
     }
     self =
-      Comparisons.of(violation.clash, violation.witnesses, sentences)
+      Comparisons.of(violation, sentences)
       ?? Comparisons(server: last.server, sentences: sentences).fallback(violation.witnesses)
     conclusion = conclusion ?? words.cause
     rule = words.rule
@@ -46,10 +46,10 @@ extension StoryArgument {
   init(_ step: Finding, _ words: BehaviorSentences, _ sentences: Sentences) {
     if step.isInferred {
       self.init()
-    } else if let faulty = step.recorded {
+    } else if step.isRecorded {
       self =
-        Comparisons(server: step.server, sentences: sentences).of(faulty.fault, in: faulty.term)
-        ?? StoryArgument(faulty.refutation, sentences)
+        Comparisons(server: step.server, sentences: sentences).of(step.values, in: step.term)
+        ?? StoryArgument(step, sentences)
     } else {
       self.init(step, sentences)
     }
@@ -60,24 +60,26 @@ extension StoryArgument {
   }
 
   /// Points to the step to which the violation was traced back.
-  mutating func take(_ traced: FaultyStep, _ sentences: Sentences) {
-    if !traced.fault.isGuessedInterruption { reason = sentences.words(for: traced).fault }
+  mutating func take(_ traced: Finding, _ sentences: Sentences) {
+    if !traced.values.isGuessedInterruption { reason = sentences.words(for: traced).fault }
     code = traced.step.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }
   }
 }
 
 extension Comparisons {
-  fileprivate func of(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
-    ofTerms(refutation, miss) ?? ofVotes(refutation, miss) ?? ofLogs(refutation, miss) ?? ofCommits(
-      refutation, miss)
+  fileprivate func of(_ refutation: Finding) -> StoryArgument? {
+    ofTerms(refutation) ?? ofVotes(refutation) ?? ofLogs(refutation) ?? ofCommits(
+      refutation)
       ?? ofAppliedEntries(refutation.witnesses, inLogs: true)
   }
 
-  private func ofTerms(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
-    guard case .term(let wanted)? = miss.expected, case .term(let term)? = miss.found, term < wanted else {
+  private func ofTerms(_ refutation: Finding) -> StoryArgument? {
+    guard case .term(let wanted)? = refutation.expected, case .term(let term)? = refutation.found,
+      term < wanted
+    else {
       return nil
     }
-    switch miss.rule {
+    switch refutation.rule {
     case .termDoesNotFall, .restartKeepsTerm: return termFalls(from: wanted, to: term)
     case .higherTermIsAdopted:
       return compare(
@@ -98,9 +100,9 @@ extension Comparisons {
     }
   }
 
-  private func ofVotes(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
+  private func ofVotes(_ refutation: Finding) -> StoryArgument? {
     let term = refutation.shown.term
-    switch (miss.rule, miss.expected, miss.found, refutation.shown) {
+    switch (refutation.rule, refutation.expected, refutation.found, refutation.shown) {
     case (.voteIsKept, .server(let given?)?, _, .sent(let message)) where message.body.comesFromLeader:
       guard let term else { return nil }
       return compare(
@@ -127,8 +129,8 @@ extension Comparisons {
     }
   }
 
-  private func ofLogs(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
-    switch (miss.rule, miss.expected, miss.found) {
+  private func ofLogs(_ refutation: Finding) -> StoryArgument? {
+    switch (refutation.rule, refutation.expected, refutation.found) {
     case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?):
       compare(
         .logs, earlier("\(n)'s log has reached", words(own), entry(own)),
@@ -183,10 +185,10 @@ extension Comparisons {
     return argument
   }
 
-  private func ofCommits(_ refutation: Finding, _ miss: NearMiss) -> StoryArgument? {
+  private func ofCommits(_ refutation: Finding) -> StoryArgument? {
     if case .installedSnapshot = refutation.shown { return nil }
     let committed = refutation.shown.commitIndex
-    switch (miss.rule, miss.expected, miss.found) {
+    switch (refutation.rule, refutation.expected, refutation.found) {
     case (.commitDoesNotFall, .index(let had)?, .index(let index)?) where index < had:
       return commitFalls(from: had, to: index)
     case (.commitWithinLog, .index(let last)?, .index(let index)?) where index > last:
@@ -225,20 +227,20 @@ extension Comparisons {
     return entries(applied[0], applied[1], areApplied: !inLogs)
   }
 
-  /// Nil for a `Clash` that compares no two values, such as `.appliedBeyondCommit`.
-  fileprivate static func of(_ clash: Clash, _ lines: [Witness], _ sentences: Sentences) -> StoryArgument? {
+  /// Nil for a violation that compares no two values, such as `.appliedBeyondCommit`.
+  fileprivate static func of(_ violation: Finding, _ sentences: Sentences) -> StoryArgument? {
+    let lines = violation.witnesses
     func by(_ server: ServerID) -> Comparisons {
       Comparisons(server: sentences.symbols.canonical(server), sentences: sentences)
     }
-    switch clash {
+    switch violation.values {
     case .twoLeaders(let a, let b, let term):
       let first = by(a)
       let second = by(b)
       return first.compare(
         .votes, first.earlier("leader of term \(term)", first.n, .leads(term)),
         second.earlier("leader of term \(term)", second.n, .leads(term)), "A term must not have two leaders.")
-    case .step(.fewVotes, _, _), .step(.fewCopies, _, _): return nil
-    case .step(let fault, let server, let term): return by(server).of(fault, in: term)
+    case .fewVotes, .fewCopies: return nil
     case .voteChanged(let voter, let given, let now, let term):
       return by(voter).votes(given, then: now, in: term)
     case .durableTermLost(let server, let had, let term): return by(server).termFalls(from: had, to: term)
@@ -285,7 +287,7 @@ extension Comparisons {
         !a.entry.term.agrees(with: b.entry.term) || !a.entry.payload.agrees(with: b.entry.payload)
       else { return nil }
       return by(b.server).ofAppliedEntries(lines) ?? by(b.server).entries(a, b, areApplied: false)
-    default: return nil
+    default: return by(violation.culprit).of(violation.values, in: violation.term)
     }
   }
 }

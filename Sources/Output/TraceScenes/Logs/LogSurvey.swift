@@ -38,8 +38,8 @@ package struct LogSurvey {
       $0.group == own && $0.isAboutBranches
     }
     violation = violations.first { $0.property == .stateMachineSafety } ?? violations.first
-    disputed = violation?.clash.index
-    if case .entriesDiffer(let shared, _)? = violation?.clash { disputed = shared }
+    disputed = violation?.index
+    if case .entriesDiffer(let shared, _)? = violation?.values { disputed = shared }
     for witness in violations.flatMap(\.witnesses) { add(witness) }
   }
 

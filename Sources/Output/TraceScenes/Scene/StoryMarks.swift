@@ -86,7 +86,7 @@ package struct StoryMarks: Sendable {
     if let story = result.diagnosis.story {
       group = story.group
       markSteps(of: story, words, lines)
-      violatedIndices = story.subject.clash.index.asList
+      violatedIndices = story.subject.index.asList
       alternatives = words.sentences.alternatives(to: story.subject)
       if story.subject.rule == .requestShowsOwnLog { misstatement = story.subject }
       violatedIndices = (violatedIndices + logIndices).uniqued.filter { $0 > .zero }
@@ -200,7 +200,7 @@ package struct StoryMarks: Sendable {
     } else if inconclusiveReason == nil {
       headline = isViolation ? behavior.headline : String(behavior.headline.asSentence.dropLast())
     }
-    violatedIndices = (behavior.damage?.clash.index).asList.filter { $0 > .zero }
+    violatedIndices = (behavior.damage?.index).asList.filter { $0 > .zero }
   }
 
   private mutating func markSteps(of story: ViolationStory, _ words: StatisticsSentences, _ lines: LinePlaces)

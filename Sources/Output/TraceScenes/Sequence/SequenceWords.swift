@@ -30,7 +30,7 @@ package struct SequenceWords {
     usualFields.replyTerm = selection.marks?.isAboutRefutation == true
     usualFields.logEnd =
       !(selection.marks?.logIndices.isEmpty ?? true)
-      || selection.behavior?.damage?.clash.index != nil
+      || selection.behavior?.damage?.index != nil
   }
 
   /// A sentence about a server, for a note on its lane.

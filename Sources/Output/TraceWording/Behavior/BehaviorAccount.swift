@@ -264,7 +264,7 @@ package struct BehaviorAccount {
     let told = otherSteps.map(\.name)
     let untold = report.deviations.filter { !told.contains($0.rule.name) }
     let deviations = untold.compactMap(\.lines.first).map { line in
-      let isSafe = !line.nearMisses.contains(where: \.mayBeHarmful)
+      let isSafe = !line.mayBeHarmful
       let step = "In \(place(of: line.position)), \(words.sentences.fault(line))."
       return ("Deviation:", isSafe ? "\(step) That alone is safe." : step)
     }

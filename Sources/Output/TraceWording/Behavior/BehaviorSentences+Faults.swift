@@ -25,21 +25,21 @@ extension BehaviorSentences {
   /// The rule that the step breaks, as a sentence with its reference.
   package func rule(_ step: Finding) -> String {
     guard step.isRefutation else { return sentences.explanation(of: step).rule }
-    switch (step.recorded?.fault, step.rule) {
+    switch (step.values, step.rule) {
     case (_, .restartKeepsLog?):
       return "A server keeps its stored entries across restarts (Raft Figure 2, persistent state)."
     case (_, .truncateOnlyOnConflict?):
       return "A server removes only entries that conflict with a leader's (Raft §5.3)."
-    case (.countsForeignVote(_, nil, _)?, _):
+    case (.countsForeignVote(_, nil, _), _):
       return "A candidate counts only the votes that were granted to it (Raft §5.2)."
-    case (.countsForeignVote?, _): return "A candidate counts only the votes of its current term (Raft §5.2)."
-    case (.changesMembers(_, .entryLeftBehind)?, _):
+    case (.countsForeignVote, _): return "A candidate counts only the votes of its current term (Raft §5.2)."
+    case (.changesMembers(_, .entryLeftBehind), _):
       return
         "Before the next change, a quorum of the current members has all committed entries (dissertation §4.1)."
-    case (.countsLaterTerm?, _):
+    case (.countsLaterTerm, _):
       return
         "A server in a later term rejects the entries of an old leader, which cannot count it (Raft §5.1, §5.3)."
-    case (.forgetsVote(_, inRestart: true)?, _):
+    case (.forgetsVote(_, inRestart: true), _):
       return "A server keeps its vote across restarts (Raft Figure 2, persistent state)."
     default:
       return step.rule.map { RuleSentences.rule($0.sentence, $0.reference) }
@@ -55,11 +55,11 @@ extension BehaviorSentences {
   }
 
   private func words(for step: Finding) -> (headline: String, cause: String) {
-    if let faulty = step.recorded {
-      let words = sentences.words(for: faulty)
+    if step.isRecorded {
+      let words = sentences.words(for: step)
       let fault = step.isInferred ? words.probableFault : words.fault
       let explanation = isVoteUnread(in: step) ? Self.unreadVote : words.explanation
-      let deed = (step.isInferred ? "probably " : "") + (shortDeed(of: faulty) ?? words.deed)
+      let deed = (step.isInferred ? "probably " : "") + (shortDeed(of: step) ?? words.deed)
       let headline = "\(words.server) \(deed)"
       return (headline, "In \(place(of: step)), \(fault)." + (explanation.isEmpty ? "" : " \(explanation)"))
     }
@@ -78,18 +78,19 @@ extension BehaviorSentences {
   }
 
   /// The headline that the fault has in a trace; nil if only a model shows it, so that its own words are short.
-  private func shortDeed(of faulty: FaultyStep) -> String? {
-    switch faulty.fault {
+  private func shortDeed(of faulty: Finding) -> String? {
+    switch faulty.values {
     case .countsForeignVote, .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader, .changesMembers:
       nil
-    default: sentences.deed(of: faulty.fault, in: faulty.term) ?? sentences.deed(breaking: faulty.fault.rule)
+    default:
+      sentences.deed(of: faulty.values, in: faulty.term) ?? faulty.values.rule.map(sentences.deed(breaking:))
     }
   }
 
   private static let unreadVote = "Its vote was not read, but its response is not marked as a refusal."
 
   private func isVoteUnread(in step: Finding) -> Bool {
-    guard step.isInferred, case .votesTwice? = step.recorded?.fault else { return false }
+    guard step.isInferred, case .votesTwice = step.values else { return false }
     return self[behavior.state(of: step)]?[step.server]?.observation.votedFor.isKnown == false
   }
 
@@ -101,7 +102,7 @@ extension BehaviorSentences {
 
   /// Damage whose cause is unknown; no server is the subject, because those that show it may have broken no rule.
   func damage(_ violation: Finding) -> String? {
-    switch violation.clash {
+    switch violation.values {
     case .twoLeaders(let first, let second, let term):
       "term \(term) has two leaders, \(sentences.name(first)) and \(sentences.name(second))"
     case .leaderLacksCommitted: sentences.explanation(of: violation).headline

@@ -10,7 +10,7 @@ extension BehaviorSentences {
       return (headline, "In \(place), \(sentences.wrongStep(of: refutation)).")
     }
     var cause = step.cause
-    switch step.miss.rule {
+    switch step.rule {
     case .restartKeepsLog, .restartKeepsTerm, .restartKeepsVote, .truncateOnlyOnConflict: cause = nil
     case .acceptNeedsPrevious:
       let log = predecessor(of: state)?[refutation.server]?.log

@@ -20,10 +20,10 @@ package struct EveryStep {
   /// What the user would promise, as a clause that begins with "If"; nil if that would not decide the step.
   package func condition(deciding doubt: Finding) -> String? {
     let needs = doubt.needs
-    guard isOpen, let step = doubt.recorded, Needs.declarable.isSuperset(of: needs) else { return nil }
+    guard isOpen, doubt.isRecorded, Needs.declarable.isSuperset(of: needs) else { return nil }
     guard givesOrder || !needs.contains(.order) else { return nil }
     guard needs.contains(.voters) else { return Self.condition }
-    return "\(Self.condition), and all \(step.assumedVoterCount) servers are voters"
+    return "\(Self.condition), and all \(doubt.circumstances.assumedVoterCount) servers are voters"
   }
 
   /// The same for evidence that was not used; nil if the promise would not put it to use.

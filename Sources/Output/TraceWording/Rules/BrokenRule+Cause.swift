@@ -13,7 +13,7 @@ extension BrokenRule {
   }
 
   var form: (Rule, ReplayValue?, ReplayValue?, Statement) {
-    (miss.rule, miss.expected, miss.found, refutation.shown)
+    (rule, refutation.expected, refutation.found, refutation.shown)
   }
 
   private var ofTerms: String? {
@@ -66,7 +66,7 @@ extension BrokenRule {
     case (.responseOfRequestTerm, .term(let asked)?, .term(let term)?, _):
       "\(n) accepted a request of term \(asked), but replied with term \(term)."
     case (.requestOfOneTerm, .term(let own)?, .term(let term)?, _):
-      if let follower = miss.follower {
+      if let follower = refutation.follower {
         "\(n) had reached term \(own), but sent its commit index in a request of term \(term). \(name(follower)) accepted it, and so took a later commit for one of that term."
       } else if let later = request?.entries.entries.last?.term.value, later > term {
         "\(n) sent an entry of term \(later) in a request of term \(term)."
@@ -232,7 +232,7 @@ extension BrokenRule {
   }
 
   private func truncation(from index: LogIndex) -> String {
-    if case .term? = miss.expected {
+    if case .term? = refutation.expected {
       return "\(n) removed entry \(index), although its leader had the same entry."
     }
     return "\(n) truncated its log from index \(index), although no conflict with a new entry began there."
@@ -384,7 +384,7 @@ extension BrokenRule {
   /// The other server of the step: a follower, a candidate or the receiver of a message.
   private var peer: String? {
     if case .voted(let candidate, _) = refutation.shown { return name(candidate) }
-    return (miss.follower ?? refutation.shown.shownMessage?.destination.value).map(name)
+    return (refutation.follower ?? refutation.shown.shownMessage?.destination.value).map(name)
   }
 
   private var inTerm: String { refutation.shownTerm.map { " in term \($0)" } ?? "" }

@@ -6,13 +6,13 @@ import TraceFormat
 /// The replay raises most rules in several places. The kinds of the two values and the line's statement distinguish them.
 struct BrokenRule {
   let refutation: Finding
-  let miss: NearMiss
+  let rule: Rule
   let sentences: Sentences
 
   init?(_ refutation: Finding, _ sentences: Sentences) {
-    guard let miss = refutation.nearMisses.first else { return nil }
+    guard refutation.isRefutation, let rule = refutation.rule else { return nil }
     self.refutation = refutation
-    self.miss = miss
+    self.rule = rule
     self.sentences = sentences
   }
 
@@ -22,7 +22,7 @@ struct BrokenRule {
   var headline: String {
     let deed = refutation.fault.flatMap { sentences.deed(of: $0, in: refutation.termOfFault) }
     return deed.map { "\(n) \($0)" } ?? specialHeadline
-      ?? sentences.headline(miss.rule, by: refutation.server)
+      ?? sentences.headline(rule, by: refutation.server)
   }
 
   private var specialHeadline: String? {
@@ -87,13 +87,13 @@ struct BrokenRule {
 
   /// The two explanations of a step, if the messages do not show which holds.
   var alternatives: String? {
-    switch (miss.rule, refutation.shown) {
+    switch (rule, refutation.shown) {
     case (.requestShowsOwnLog, _) where precedesSecondCampaign: nil
     case (.requestShowsOwnLog, _) where understatesLastTerm:
       "Either only the request has the wrong term, as after a compaction, or \(n) compares other logs with that term too."
     case (.voteIsKept, .sent) where hasOnlyCampaigned:
       "Either \(n) gives up its election when it votes for another server, or it still counts its own vote."
-    case (.requestShowsOwnLog, _) where followsAcknowledgement || miss.mayBeHarmful:
+    case (.requestShowsOwnLog, _) where followsAcknowledgement || refutation.mayBeHarmful:
       "Either the request understates the log, as by omitting a snapshot, or \(n) lost these entries."
     case (.logAfterAccept, .sent) where precedesApply:
       "Either \(n) kept a conflicting entry, or it applied the command of another index."
@@ -128,7 +128,7 @@ struct BrokenRule {
 
   /// Whether the line is a vote request that its server repeats after a restart.
   var precedesSecondCampaign: Bool {
-    guard miss.mayBeHarmful else { return false }
+    guard refutation.mayBeHarmful else { return false }
     return refutation.causes.contains { $0.statement.shownMessage?.body.type == .requestVoteRequest }
   }
 
@@ -141,7 +141,7 @@ struct BrokenRule {
 
   /// Whether the line shows a log that goes on, with entries of an earlier term, after a snapshot that the server received.
   var followsSnapshot: Bool {
-    guard case .position(let last)? = miss.found else { return false }
+    guard case .position(let last)? = refutation.found else { return false }
     return refutation.causes.contains { line in
       guard case .installSnapshotRequest(let request)? = line.statement.shownMessage?.body else {
         return false
@@ -153,7 +153,8 @@ struct BrokenRule {
 
   /// Whether a vote request has the index of an entry that messages brought, but a lower term.
   private var understatesLastTerm: Bool {
-    guard case .position(let own)? = miss.expected, case .position(let claimed)? = miss.found else {
+    guard case .position(let own)? = refutation.expected, case .position(let claimed)? = refutation.found
+    else {
       return false
     }
     return claimed.index == own.index && claimed.term < own.term

@@ -26,7 +26,7 @@ extension Sentences {
     let cause = [
       step.cause, step.alternatives, refutation.missingStep == nil ? nil : absence(in: refutation),
     ]
-    return RuleSentences(headline: step.headline, cause: String(joining: cause), rule: rule(step.miss))
+    return RuleSentences(headline: step.headline, cause: String(joining: cause), rule: rule(step.rule))
   }
 
   func explanation(of violation: Finding, violating kind: PropertyKind) -> RuleSentences {
@@ -37,9 +37,9 @@ extension Sentences {
       return RuleSentences(headline: whole, cause: nil, rule: rule)
     }
     let cause: String =
-      switch violation.clash {
-      case .step(.fewVotes(let tally), let server, let term):
-        "\(name(server)) had \(Numerals.count(tally.supporters.count, "vote")) in term \(term) and needed \(tally.needed)."
+      switch violation.values {
+      case .fewVotes(let tally):
+        "\(name(violation.culprit)) had \(Numerals.count(tally.supporters.count, "vote")) in term \(violation.term) and needed \(tally.needed)."
       case .differentEntriesCommitted(let index, let a, let b):
         a.index > index
           ? "One log has \(phrase(b)). The other cannot have it, because terms never decrease and it has \(phrase(a))."
@@ -55,13 +55,11 @@ extension Sentences {
   /// A headline that leaves the values to the cause; nil if the violation's own sentence is short.
   private func shortHeadline(of violation: Finding) -> String? {
     if let request = violation.malformedRequest { return "\(name(request.source)) sent a malformed request" }
-    return switch violation.clash {
-    case .step(.forgetsVote, _, _), .step(.lowersTerm, _, _), .step(.lowersCommit, _, _): nil
-    case .step(.votesTwice, let voter, let term): secondVote(of: voter, in: term)
-    case .step(.fewCopies, let server, _)
-    where violation.witnesses.contains(where: \.statement.isAboutStorage):
-      "\(name(server)) committed an entry that no quorum had stored"
-    case .step(let fault, let server, _): headline(fault.rule, by: server)
+    return switch violation.values {
+    case .forgetsVote, .lowersTerm, .lowersCommit: nil
+    case .votesTwice: secondVote(of: violation.culprit, in: violation.term)
+    case .fewCopies where violation.witnesses.contains(where: \.statement.isAboutStorage):
+      "\(name(violation.culprit)) committed an entry that no quorum had stored"
     case .twoLeaders, .voteChanged, .entriesDiffer, .campaignWithoutNewTerm: nil
     case .candidateVotesForOther(let server, _, _): "\(name(server)) campaigned without voting for itself"
     case .logTermNotBelowCampaign(let server, _, _): "\(name(server)) campaigned in a term that was not new"
@@ -91,8 +89,9 @@ extension Sentences {
     case .durableTermLost(let server, _, _): headline(.restartKeepsTerm, by: server)
     case .durableEntriesLost(let server, _, _): "\(name(server)) restarted without a committed entry"
     case .acknowledgedWriteLost: "an acknowledged write was lost"
-    case .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .brokenRules, .stall: nil
+    case .acknowledgedWriteOverwritten, .readOfUnwrittenValue, .breaks, .stall: nil
     case .notLinearizable: "clients received inconsistent results"
+    default: violation.values.rule.map { headline($0, by: violation.culprit) }
     }
   }
 }

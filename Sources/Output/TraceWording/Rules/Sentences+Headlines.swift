@@ -17,7 +17,7 @@ extension Sentences {
   }
 
   /// The headline of a fault without its subject; nil if that of its rule fits.
-  func deed(of fault: RuleFault, in term: Term?) -> String? {
+  func deed(of fault: Values, in term: Term?) -> String? {
     let inTerm = term.map { "in term \($0)" } ?? "in one term"
     return switch fault {
     case .votesTwice: "voted twice \(inTerm)"

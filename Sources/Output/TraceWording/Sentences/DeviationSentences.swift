@@ -37,7 +37,7 @@ package struct DeviationSentences {
   var isCertainlyHarmless: Bool { doubtfulLine == nil }
 
   private var doubtfulLine: BrokenRule? {
-    deviation.lines.compactMap { BrokenRule($0, sentences) }.first { $0.miss.mayBeHarmful }
+    deviation.lines.compactMap { BrokenRule($0, sentences) }.first { $0.refutation.mayBeHarmful }
   }
 
   /// Why the steps are not a violation.

@@ -5,13 +5,13 @@ import TraceFormat
 extension Finding {
   /// What the lines seem to show, as a clause.
   func claim(by sentences: Sentences) -> String {
-    if let recorded, recorded.clash == nil { return sentences.words(for: recorded).fault }
+    if isRecorded, violation == nil { return sentences.words(for: self).fault }
     return sentences.explanation(of: self).headline
   }
 
   /// The first and the last lines of its proof.
   func doubtedLines(_ symbols: TraceSymbols) -> [SourcePosition] {
-    if recorded != nil { return [symbols.located(step.position)] }
+    if isRecorded { return [symbols.located(step.position)] }
     let all = witnesses.map { symbols.located($0.position) }.uniqued
     return (all.prefix(1) + all.suffix(2)).uniqued.sorted()
   }

@@ -1,26 +1,25 @@
 package import RaftTraceChecker
 import TraceFormat
 
-/// The replay's findings in words: a refuted line is one that no step of Raft explains, and a near miss is
-/// a step that almost does, with the requirement that fails.
+/// The replay's findings in words: a refuted line is one that no step of Raft explains, and a breach is
+/// the requirement that fails in a step which almost does.
 extension Sentences {
   /// What a step of Raft requires as a formula, and what the trace shows instead.
-  package func sentence(_ nearMiss: NearMiss) -> String {
-    let values = [expectation(nearMiss).map { "expected \($0)" }, finding(nearMiss).map { "found \($0)" }]
-    return "requires \(nearMiss.rule.formula)" + (String(joining: values, with: ", ").map { "; \($0)" } ?? "")
+  package func requirement(of breach: Finding) -> String {
+    guard let rule = breach.rule else { return "" }
+    let values = [expectation(breach).map { "expected \($0)" }, finding(breach).map { "found \($0)" }]
+    return "requires \(rule.formula)" + (String(joining: values, with: ", ").map { "; \($0)" } ?? "")
   }
 
   /// The requirement as a whole sentence, with its reference.
-  package func rule(_ nearMiss: NearMiss) -> String {
-    RuleSentences.rule(nearMiss.rule.sentence, nearMiss.rule.reference)
-  }
+  package func rule(_ rule: Rule) -> String { RuleSentences.rule(rule.sentence, rule.reference) }
 
   /// What a refuted line shows that Raft does not allow.
   ///
   /// If the failed rule concerns matchIndex or nextIndex, this states that index instead of the event.
   package func wrongStep(of refutation: Finding) -> String {
-    guard let nearest = refutation.nearMisses.first, let variable = nearest.rule.progressVariable,
-      let follower = nearest.follower, case .index(let index)? = nearest.found
+    guard let variable = refutation.rule?.progressVariable, let follower = refutation.follower,
+      case .index(let index)? = refutation.found
     else { return sentence(refutation.shown, of: refutation.server) }
     return "\(name(refutation.server))'s \(variable) for \(name(follower)) is \(index)"
   }
@@ -52,20 +51,20 @@ extension Sentences {
   }
 
   /// The value that a requirement expects; nil if it is not a value.
-  package func expectation(_ nearMiss: NearMiss) -> String? {
-    guard let expected = nearMiss.expected else { return nil }
-    return switch (expected, nearMiss.found) {
+  package func expectation(_ breach: Finding) -> String? {
+    guard let expected = breach.expected, let relation = breach.rule?.relation else { return nil }
+    return switch (expected, breach.found) {
     case (.count(let count), .servers):
-      "\(word(nearMiss.rule.relation))\(Numerals.count(count, "server"))"
+      "\(word(relation))\(Numerals.count(count, "server"))"
     case (.servers(let servers), .server): Numerals.list(servers.map { name($0) }, "or")
-    default: word(nearMiss.rule.relation) + phrase(expected)
+    default: word(relation) + phrase(expected)
     }
   }
 
   /// What the trace shows instead, with the follower that it concerns; nil if that is not a value.
-  package func finding(_ nearMiss: NearMiss) -> String? {
-    guard let found = nearMiss.found else { return nil }
-    return phrase(found) + (nearMiss.follower.map { " for j = \(name($0))" } ?? "")
+  package func finding(_ breach: Finding) -> String? {
+    guard let found = breach.found else { return nil }
+    return phrase(found) + (breach.follower.map { " for j = \(name($0))" } ?? "")
   }
 
   private func word(_ relation: ReplayRelation) -> String {

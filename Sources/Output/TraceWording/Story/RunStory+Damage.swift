@@ -15,7 +15,7 @@ extension RunStory {
       return "Unknown, because the trace shows too little of the logs and commits."
     }
     guard report.possibleHabit(in: story.group) == nil else { return "None is shown." }
-    let rules = story.subject.nearMisses.map(\.rule.displayName)
+    let rules = story.subject.breaches.map(\.displayName)
     let name = story.subject.property?.name ?? String(joining: rules, with: ",")
     return "None is shown." + (name.map { " If intended, use --allow \($0)." } ?? "")
   }

@@ -131,7 +131,7 @@ extension RunStory {
     let rules = failed.compactMap(\.testerMessage).flatMap(TesterMessages.suspectedRules(for:))
     return report.conformance?.suspects.first { suspect in
       (report.groups <= 1 || failed.contains { $0.group == suspect.group })
-        && suspect.nearMisses.contains { rules.contains($0.rule) }
+        && suspect.rules.contains(where: rules.contains)
     }
   }
 

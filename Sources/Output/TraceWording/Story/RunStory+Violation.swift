@@ -14,7 +14,7 @@ extension RunStory {
     told = story.told
     steps = story.told.steps.map { Step($0, in: story, words) }
     func place(_ violation: Finding) -> Int {
-      story.damage.firstIndex { $0.clash == violation.clash } ?? -1
+      story.damage.firstIndex { $0.violation.hasValues(of: violation) } ?? -1
     }
     let own = story.subject.isRefutation ? [] : [story.subject]
     let violated = own + story.consequences.sorted { place($0) < place($1) } + story.others
@@ -58,7 +58,7 @@ extension RunStory {
     if let habit { remarks.append(habit.sentence) }
     let violation = story.subject
     if case .unknown = story.cause, habit == nil,
-      case .committedEntryLost(let server, _, _) = violation.clash,
+      case .committedEntryLost(let server, _, _) = violation.values,
       violation.witnesses.last?.statement.changesLog == true
     {
       remarks.append(
@@ -82,7 +82,7 @@ extension RunStory.Step {
     let isLaterDamage = step.position != story.told.end
     let events = step.facts.filter { fact in !step.facts.contains { $0.implies(fact) } }.map { fact in
       let harm = isLaterDamage || story.traced != nil ? step.harm : nil
-      return harm.flatMap { words.damage($0, at: fact) } ?? words.event(fact, in: story) + "."
+      return harm.flatMap { words.damage($0.values, at: fact) } ?? words.event(fact, in: story) + "."
     }
     self.init(
       line: step.position, sentence: events.uniqued.joined(separator: " "),
@@ -101,25 +101,25 @@ extension StatisticsSentences {
   fileprivate func event(_ step: ViolationStory.Step, in story: ViolationStory) -> String {
     let who = name(step.server)
     if case .statement(.becameLeader(let term)) = step.content,
-      case .twoLeaders(let a, let b, term) = story.subject.clash,
+      case .twoLeaders(let a, let b, term) = story.subject.values,
       step.part != .context, step.position == story.steps.last?.position
     {
       return "\(event(step)), in which \(name(a == step.server ? b : a)) was leader too"
     }
-    if case .leaderLacksCommitted(step.server, let term, let log, let index, _, _) = story.subject.clash,
+    if case .leaderLacksCommitted(step.server, let term, let log, let index, _, _) = story.subject.values,
       step.statement == .becameLeader(term), !story.showsLogEnd
     {
       let end = sentences.phrase(log).map { "; its log \($0)" } ?? ""
       return "\(event(step)) without the committed entry \(index)\(end)"
     }
-    if story.traced?.fault.followsStepDown == true, case .roleIs(.follower, let term)? = step.statement {
+    if story.traced?.values.followsStepDown == true, case .roleIs(.follower, let term)? = step.statement {
       return "\(who) steps down\(sentences.phrase(term, after: "in"))"
     }
-    if story.traced?.fault.hasAlternative == true, case .votedForNobody(let term)? = step.statement {
+    if story.traced?.values.hasAlternative == true, case .votedForNobody(let term)? = step.statement {
       return "\(who) no longer has its vote of term \(term)"
     }
     guard step.part == .cause, case .wrongStep = story.cause else { return event(step) }
-    if case .followerLeads? = story.traced?.fault, let term = story.traced?.term {
+    if case .followerLeads? = story.traced?.values, let term = story.traced?.term {
       return "\(who) sends as leader of term \(term)"
     }
     switch (step.content, story.subject.isRefutation) {
@@ -132,10 +132,10 @@ extension StatisticsSentences {
       return "\(who) lowers its commit index to \(index)"
     case (.statement(.commitIs(let index)), _): return "\(who)'s commit index is now \(index)"
     case (.statement(.committed(let index, _)), _):
-      if case .step(.lowersCommit, _, _) = story.subject.clash {
+      if case .lowersCommit = story.subject.values {
         return "\(who) lowers its commit index to \(index)"
       }
-      if case .commitBeyondLog = story.subject.clash { return "\(who) tries to commit up to entry \(index)" }
+      if case .commitBeyondLog = story.subject.values { return "\(who) tries to commit up to entry \(index)" }
     case (.statement(.votedForNobody(let term)), _): return "\(who) now has no vote in term \(term)"
     case (.statement(.configurationIs(let voters)), _):
       let isInUse = story.breaks(.configurationIsLatest) || story.traced != nil
@@ -148,15 +148,15 @@ extension StatisticsSentences {
   }
 
   /// The event that completes a later violation, and the harm; nil if the event does not show the harm itself.
-  fileprivate func damage(_ clash: Clash, at step: ViolationStory.Step) -> String? {
+  fileprivate func damage(_ values: Values, at step: ViolationStory.Step) -> String? {
     guard case .statement(let statement) = step.content else { return nil }
     let event = event(step)
-    switch (clash, statement) {
+    switch (values, statement) {
     case (.twoLeaders(let a, let b, _), .becameLeader), (.twoLeaders(let a, let b, _), .leads):
       return "\(event), in which \(name(a == step.server ? b : a)) was leader too."
-    case (.step(.votesTwice(let a, let b), _, _), .voted(let candidate, _)):
+    case (.votesTwice(let a, let b), .voted(let candidate, _)):
       return "\(event), although it voted for \(sentences.name(a == candidate ? b : a, from: step.server))."
-    case (.step(.votesForStaleLog(let candidate, _, _), _, _), .voted):
+    case (.votesForStaleLog(let candidate, _, _), .voted):
       return "\(event), although \(name(candidate))'s log is less up-to-date."
     case (.leaderLacksCommitted(_, _, _, let index, _, _), .becameLeader),
       (.leaderLacksCommitted(_, _, _, let index, _, _), .leads):
@@ -165,9 +165,9 @@ extension StatisticsSentences {
       return "\(event), although it has committed up to entry \(index)."
     case (.leaderLacksCommitted(let leader, let term, _, let index, _, _), .committed):
       return "\(event). \(name(leader)), the leader of term \(term), lacks entry \(index)."
-    case (.step(.removesAsLeader, _, _), .truncated): return "\(event), although it is leader."
+    case (.removesAsLeader, .truncated): return "\(event), although it is leader."
     case (.predecessorsDiffer, .entryFollows): return "\(event), unlike the same entry in another log."
-    case (.step(.fewCopies, _, _), .committed): return "\(event) without a quorum."
+    case (.fewCopies, .committed): return "\(event) without a quorum."
     // The server's commit index need not have moved, if its entry was replaced.
     case (.differentEntriesCommitted(let index, _, _), .committed(let own, let term)):
       let entry = sentences.phrase(LogEntry(index: own, term: term))
@@ -188,7 +188,7 @@ extension StatisticsSentences {
 }
 
 extension ViolationStory {
-  fileprivate func breaks(_ rule: Rule) -> Bool { subject.nearMisses.first?.rule == rule }
+  fileprivate func breaks(_ rule: Rule) -> Bool { subject.isRefutation && subject.rule == rule }
 
   /// Whether a line of the proof states where a log ends, which a reader must otherwise gather from its appends.
   fileprivate var showsLogEnd: Bool {
@@ -220,7 +220,7 @@ extension ViolationStory.Step {
   }
 }
 
-extension RuleFault {
+extension Values {
   fileprivate var followsStepDown: Bool {
     switch self {
     case .followerLeads(deposedIn: _?), .appendsAfterSteppingDown: true

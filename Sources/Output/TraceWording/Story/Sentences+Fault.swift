@@ -19,24 +19,24 @@ extension Sentences {
   }
 
   /// The two explanations of that commit.
-  func alternatives(ofShared commit: FaultyStep) -> String {
+  func alternatives(ofShared commit: Finding) -> String {
     let index = commit.step.statement.commitIndex.map { "entry \($0)" } ?? "the entry"
     return
-      "Either \(names(commit.staleHolders)) acknowledged \(index) without replacing a conflicting entry there, "
+      "Either \(names(commit.circumstances.staleHolders)) acknowledged \(index) without replacing a conflicting entry there, "
       + "or \(name(commit.step.server)) counted the copies wrongly."
   }
 
-  private func explanation(of faulty: FaultyStep, isCertain: Bool) -> RuleSentences {
-    let ownDeed = deed(of: faulty.fault, in: faulty.term)
-    let subject = name(faulty.step.server) + (isCertain ? "" : " probably")
-    let rule = faulty.rule
+  private func explanation(of faulty: Finding, isCertain: Bool) -> RuleSentences {
+    guard let rule = faulty.rule else { return explanation(of: faulty) }
+    let ownDeed = deed(of: faulty.values, in: faulty.term)
+    let subject = name(faulty.server) + (isCertain ? "" : " probably")
     return RuleSentences(
-      headline: "\(subject) \(ownDeed ?? deed(breaking: faulty.rule))", cause: words(for: faulty).cause,
-      rule: requirement(brokenBy: faulty.fault) ?? RuleSentences.rule(rule.sentence, rule.reference))
+      headline: "\(subject) \(ownDeed ?? deed(breaking: rule))", cause: words(for: faulty).cause,
+      rule: requirement(brokenBy: faulty.values) ?? RuleSentences.rule(rule.sentence, rule.reference))
   }
 
   /// Nil if the sentence of the fault's rule covers it.
-  private func requirement(brokenBy fault: RuleFault) -> String? {
+  private func requirement(brokenBy fault: Values) -> String? {
     switch fault {
     case .leadsWithOutdatedVoters:
       "A candidate's configuration is at most one change behind its log (dissertation §4.1)."

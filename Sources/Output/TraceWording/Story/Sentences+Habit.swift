@@ -3,7 +3,7 @@ import TraceFormat
 
 extension Sentences {
   /// Says which line rules out a habit that would explain a step.
-  func sentence(_ answer: FaultyStep.Answer) -> String? {
+  func sentence(_ answer: Circumstances.Answer) -> String? {
     let line = LinePlaces(symbols).location(answer.line, isNamed: true)
     let restarts = "\(answer.occasions) of \(answer.occasions) restarts"
     return switch answer.habit {

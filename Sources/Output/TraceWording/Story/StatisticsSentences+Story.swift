@@ -45,7 +45,7 @@ extension StatisticsSentences {
     let servers = facts.compactMap { $0.subject }.uniqued
     guard !servers.isEmpty, facts.all(ReportedProblem.self).isEmpty else { return nil }
     let damage: String
-    switch violation.clash {
+    switch violation.values {
     case .twoLeaders(_, _, let term): damage = "term \(term) had two leaders"
     case .leaderLacksCommitted: damage = "a leader lacked a committed entry"
     case .committedEntryLost, .differentEntriesCommitted: damage = "committed entries conflicted"
@@ -56,15 +56,16 @@ extension StatisticsSentences {
 
   /// What is wrong with the wrong step; nil if the headline says all.
   func fault(in story: ViolationStory) -> String? {
-    guard let step = story.steps.last(where: { $0.part == .cause }), case .restart = step.content
+    guard let step = story.steps.last(where: { $0.part == .cause }), case .restart = step.content,
+      !story.subject.isRefutation
     else { return explanation(of: story).cause }
     let who = name(step.server)
-    return switch story.subject.clash {
-    case .step(.forgetsVote, _, _):
+    return switch story.subject.values {
+    case .forgetsVote:
       "\(who) restarted without its vote, so votedFor was not saved or not loaded."
-    case .voteChanged, .step(.votesTwice, _, _):
+    case .voteChanged, .votesTwice:
       "\(who) restarted with a different vote, so votedFor was not saved or not loaded."
-    case .step(.lowersTerm, _, _), .durableTermLost:
+    case .lowersTerm, .durableTermLost:
       "\(who) restarted in an earlier term, so currentTerm was not saved or not loaded."
     default: explanation(of: story).cause
     }

@@ -70,8 +70,8 @@ extension Counterexample {
   fileprivate func hasWrongStep(of other: Counterexample) -> Bool {
     guard wrongState == other.wrongState, fault.step.server == other.fault.step.server else { return false }
     // Without the replay, the step may be blamed under another name; a count of servers must not change.
-    guard let own = fault.recorded?.fault else { return true }
-    guard let original = other.fault.recorded?.fault else { return fault.rule == other.fault.rule }
+    guard let own = fault.recorded?.values else { return true }
+    guard let original = other.fault.recorded?.values else { return fault.rule == other.fault.rule }
     return own == original
   }
 }

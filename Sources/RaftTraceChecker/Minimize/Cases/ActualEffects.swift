@@ -16,7 +16,7 @@ struct ActualEffects {
     ]
     let properties: [PropertyKind?] = [.commitQuorum, .commitCurrentTerm, .commitLeLast]
     isAboutCommit =
-      rules.contains(record.miss?.rule) || properties.contains(story.subject.property)
+      rules.contains(record.breach?.rule) || properties.contains(story.subject.property)
   }
 
   /// The lowest term that the server has after the step.
@@ -26,7 +26,7 @@ struct ActualEffects {
   /// The effects that these inputs can have had, the most telling first.
   func effects(of inputs: [CaseInput]) -> [ActualEffect] {
     // The line that removes an entry shows no effect of keeping its configuration.
-    let keepsConfiguration = record.miss?.rule == .configurationIsLatest && record.step.statement.showsLog
+    let keepsConfiguration = record.breach?.rule == .configurationIsLatest && record.step.statement.showsLog
     guard !keepsConfiguration else { return [] }
     let all = ofTally ?? stated(by: record.step.statement, inputs)
     return all.filter { follows($0, from: inputs) }.uniqued
@@ -59,10 +59,11 @@ struct ActualEffects {
 
   /// A line has no statement for a wrong `matchIndex`.
   private var ofTally: [ActualEffect]? {
-    guard let miss = record.miss, let follower = miss.follower, case .index(let index)? = miss.found else {
+    guard let breach = record.breach, let follower = breach.follower, case .index(let index)? = breach.found
+    else {
       return nil
     }
-    switch miss.rule {
+    switch breach.rule {
     case .matchWasAcknowledged, .matchWithinLog: return [.matchAtLeast(follower, index)]
     case .matchDoesNotFall: return [.matchAtMost(follower, index)]
     default: return []

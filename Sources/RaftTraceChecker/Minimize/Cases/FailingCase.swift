@@ -26,7 +26,7 @@ package struct FailingCase {
   /// Nil unless the story blames one step, and a correct server does something else on the same inputs.
   init?(of story: ViolationStory, _ record: StepRecord) {
     // A test of this server would pass if the fault is that of another.
-    guard story.traced?.fault.hasAlternative != true, var setting = CaseSetting(record) else { return nil }
+    guard story.traced?.values.hasAlternative != true, var setting = CaseSetting(record) else { return nil }
     let effects = ActualEffects(of: story, record, in: setting)
     var found = ExpectedResult.ofAlternatives(in: setting, against: effects)
     if found.isEmpty, setting.given.mayHaveLongerLog {
@@ -49,7 +49,7 @@ package struct FailingCase {
     // Other steps may lie between a restart and a line that is not the first to show its result.
     let skipsSteps = setting.inputs.last?.isRestart == true && record.restartPlace == nil
     // No line shows the indices that a candidate has kept from an earlier office.
-    let takesOffice = setting.given.known.state.ledTerm == nil && record.miss?.follower != nil
+    let takesOffice = setting.given.known.state.ledTerm == nil && record.breach?.follower != nil
     let assumesValue = assumesTally || assumesLog || assumesInput || takesOffice
     isCertain = story.told.blame == .wrong && !assumesValue && !skipsSteps
   }

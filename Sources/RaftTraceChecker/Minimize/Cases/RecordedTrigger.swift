@@ -15,7 +15,7 @@ struct RecordedTrigger {
   var places: [Int] {
     if let restart = record.restartPlace { return [restart] }
     // A line that receives a reply shows the leader's indices after it.
-    if record.miss?.follower != nil, events.last?.receivedMessage != nil { return [events.count - 1] }
+    if record.breach?.follower != nil, events.last?.receivedMessage != nil { return [events.count - 1] }
     let own = record.inputs.places.filter(mayCauseStep)
     guard let last = own.last, let message = events[last].receivedMessage else { return own }
     let earlier = miscountableReplies(upTo: last) + earlierVoteRequests(before: last, message)

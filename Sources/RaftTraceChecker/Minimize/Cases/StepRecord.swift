@@ -7,7 +7,7 @@ struct StepRecord {
   let states: [KnownState]
   let situation: StepSituation?
   /// The rule that the step breaks, with the values that show it.
-  let miss: NearMiss?
+  let breach: Finding?
   /// The events that send or receive a message; those of a model include the messages that its check leaves out.
   let exchanges: [TraceEvent]
   /// The servers that have lines in the step's group.
@@ -29,13 +29,13 @@ struct StepRecord {
     self.inputs = inputs
     self.states = own.prefix(inputs.events.count).map { states[$0] }
     self.situation = situation
-    miss = story.subject.nearMisses.first ?? story.traced?.refutation.nearMisses.first
+    breach = story.subject.breaches.first ?? story.traced
     self.exchanges = exchanges.filter { $0.kind.message != nil && $0.group == story.group }
     self.symbols = symbols
     showsReceipts =
       dialect.showsMessages && (dialect.isComplete || events.contains { $0.receivedMessage != nil })
     servers = events.filter { $0.group == story.group }.map(\.server).uniqued
-    switch story.traced?.fault {
+    switch story.traced?.values {
     case .fewVotes(let tally)?, .fewCopies(_, let tally)?: voterCount = tally.voterCount
     default: voterCount = nil
     }

@@ -77,7 +77,7 @@ struct StepTrigger {
   /// False if the step is wrong in what the new leader does with its commit index, its followers or its log.
   private var isAboutElection: Bool {
     let commits = record.step.statement.commitIndex != nil && record.sent == nil
-    return !commits && record.miss?.follower == nil && !record.step.statement.showsLog
+    return !commits && record.breach?.follower == nil && !record.step.statement.showsLog
   }
 
   /// Whether the latest message begins the campaign, or is the request of another leader of its term.

@@ -73,7 +73,7 @@ struct HistoryMinimization {
   private func linearizabilityProof(
     of violation: Finding, allows: @escaping (_ size: Int) -> Bool
   ) -> (calls: [Line], isMinimal: Bool)? {
-    guard case .notLinearizable(let key, _) = violation.clash else { return nil }
+    guard case .notLinearizable(let key, _) = violation.values else { return nil }
     var found: (calls: [Line], isMinimal: Bool)?
     _ = histories.forEachPartition(symbols) { partition in
       guard partition.group == violation.group, partition.key == key,

@@ -12,7 +12,7 @@ struct KeptRules {
 
   init(_ report: CheckReport) {
     violated = Set(ViolationTarget.all(of: report))
-    unmet = Set((report.conformance?.departures ?? []).flatMap { $0.nearMisses.map(\.rule) })
+    unmet = Set((report.conformance?.departures ?? []).flatMap(\.rules))
   }
 
   /// Whether a report shows only violations that the trace has too.

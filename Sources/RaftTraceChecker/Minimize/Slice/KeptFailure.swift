@@ -70,7 +70,7 @@ struct KeptFailure {
   func origins(_ supports: StepSupports) -> [StepSupports.Line] {
     allStories.flatMap { kept -> [StepSupports.Line] in
       let violation = kept.story.subject
-      guard violation.isSymptom, let index = violation.clash.index
+      guard violation.isSymptom, let index = violation.index
       else { return kept.inputs }
       return kept.inputs
         + violation.witnesses.compactMap {

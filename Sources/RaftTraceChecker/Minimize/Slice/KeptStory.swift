@@ -9,8 +9,10 @@ struct KeptStory {
     let blame: Story.Blame
     let rule: Rule?
     /// An excerpt with other values could state a count that is false of the original.
-    let values: RuleFault?
-    let miss: NearMiss?
+    let values: Values?
+    let brokenRule: Rule?
+    let comparedValues: [ReplayValue?]
+    let follower: ServerID?
     let property: PropertyKind?
     let inputs: [SourcePosition]
   }
@@ -35,8 +37,9 @@ struct KeptStory {
     cause = Cause(
       markedLines: Set(story.told.steps.filter { $0.part == .wrongStep }.map(\.position)),
       blame: story.told.blame, rule: story.fault?.rule,
-      values: (story.fault?.values ?? story.sharedBlame?.fault)?.withoutFirstLoss,
-      miss: story.subject.nearMisses.first, property: story.subject.property,
+      values: (story.fault?.values ?? story.sharedBlame?.values)?.withoutFirstLoss,
+      brokenRule: story.subject.rule, comparedValues: [story.subject.expected, story.subject.found],
+      follower: story.subject.follower, property: story.subject.property,
       inputs: inputs.map(\.position))
   }
 
@@ -60,7 +63,7 @@ struct KeptStory {
 
   /// Whether the wrong step is one that the other servers' states show to lack a quorum.
   var countsServers: Bool {
-    [.leaderHasVotes, .commitNeedsQuorum].contains((story.traced ?? story.sharedBlame)?.fault.rule)
+    [.leaderHasVotes, .commitNeedsQuorum].contains((story.traced ?? story.sharedBlame)?.values.rule)
   }
 
   /// The story of an excerpt; nil unless it has the same cause.
@@ -69,9 +72,9 @@ struct KeptStory {
   }
 }
 
-extension RuleFault {
+extension Values {
   /// The fault without the first entry that a log has lost, because a summary lists only the end of a long log.
-  fileprivate var withoutFirstLoss: RuleFault {
+  fileprivate var withoutFirstLoss: Values {
     switch self {
     case .forgetsEntry: .forgetsEntry(.zero)
     case .removesEntry(_, let leader): .removesEntry(.zero, leader: leader)

@@ -38,7 +38,7 @@ struct Slice {
     countsServers = failure.countsServers
     wrongPlaces = failure.wrongLines.flatMap(supports.places)
     let told = failure.storyLines.flatMap(supports.places)
-    let answers = Set(report.faultySteps.flatMap(\.answers).map(\.line))
+    let answers = Set(report.faultySteps.flatMap(\.circumstances.answers).map(\.line))
     citedPlaces = told + trace.lines.indices.filter { answers.contains(trace.lines[$0].event.position) }
     let decisive = writesSummaries ? failure.decisiveLines.flatMap(supports.places) : told
     // A read is wrong only beside every write that could explain it.

@@ -14,18 +14,21 @@ struct DeviationTally {
   /// Counts a line once, however many of its events deviate.
   ///
   /// The first line that may be harmful is always kept, so that a report does not call all lines safe.
-  mutating func add(_ miss: NearMiss, at event: TraceEvent, line: () -> Finding) {
-    let known = entries.firstIndex { $0.rule == miss.rule && $0.parameter == miss.dialectParameter }
+  ///
+  /// - Parameter parameter: that of the dialect which accepts the line.
+  mutating func add(_ line: Finding, at event: TraceEvent, acceptedBy parameter: String? = nil) {
+    guard let rule = line.rule else { return }
+    let known = entries.firstIndex { $0.rule == rule && $0.parameter == parameter }
     let i = known ?? entries.count
-    if known == nil { entries.append(Entry(rule: miss.rule, parameter: miss.dialectParameter)) }
+    if known == nil { entries.append(Entry(rule: rule, parameter: parameter)) }
     guard entries[i].lastPosition != event.position else { return }
     entries[i].lastPosition = event.position
     entries[i].counts[event.server, default: 0] += 1
-    if miss.mayBeHarmful, !entries[i].hasHarmfulLine {
+    if line.mayBeHarmful, !entries[i].hasHarmfulLine {
       entries[i].hasHarmfulLine = true
       entries[i].lines = Array(entries[i].lines.prefix(ReplayDeviation.lineMaximum - 1))
     }
-    if entries[i].lines.count < ReplayDeviation.lineMaximum { entries[i].lines.append(line()) }
+    if entries[i].lines.count < ReplayDeviation.lineMaximum { entries[i].lines.append(line) }
   }
 
   /// The deviations in the order of their first lines.

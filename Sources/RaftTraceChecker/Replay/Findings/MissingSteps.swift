@@ -5,17 +5,19 @@ struct MissingSteps: StepReader {
   /// Rejects a line that only a step without a line could explain.
   ///
   /// It forgets what that step may have changed, so that one gap is reported once.
-  func reject(_ shown: Statement, _ miss: NearMiss, lacking missing: MissingStep, because causes: [Witness?])
-  {
-    if isComplete { return recorder.refute(shown, [miss], because: causes) }
-    var refutation = Finding(of: event, shown, [miss], causes: causes.compactMap(\.self))
+  func reject(
+    _ shown: Statement, _ miss: Values, as gravity: Gravity = .ofRule, lacking missing: MissingStep,
+    because causes: [Witness?]
+  ) {
+    if isComplete { return recorder.refute(shown, [miss], as: gravity, because: causes) }
+    var refutation = Finding(of: event, shown, miss, causes: causes.compactMap(\.self)).weighed(as: gravity)
     refutation.missingStep = missing
     implied.allowForUnloggedTerm()
     implied.allowForUnloggedVote()
     let isWhole = dialect.coverage == .whole
     if isWhole { recorder.findings.hasRejectedWholeInput = true }
     // No line is missing at a deviation, so the role is still known and can expose a later violation.
-    if isWhole, miss.isDeviation { return recorder.record(PendingRefutation(refutation: refutation)) }
+    if isWhole, refutation.isDeviation { return recorder.record(PendingRefutation(refutation: refutation)) }
 
     implied.assume(nil)
     process.roleHistory.election = nil

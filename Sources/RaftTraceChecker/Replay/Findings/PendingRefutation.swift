@@ -57,12 +57,20 @@ struct PendingRefutation {
   /// The same fault in the terms of the property that repeats the rule.
   var contradiction: Finding?
   /// Whether it rests on the state at its own line; such a finding explains the line better than one from bounds.
-  var isDirect = false
+  var isDirect: Bool
   /// Whether it counts a quorum among declared voters, which a later line may contradict.
   var countsDeclaredVoters = false
   var input = 0
   var shortfall: Shortfall?
   var condition: Condition?
+  /// The dialect parameter that accepts the line if it is harmless.
+  var dialectParameter: String?
+
+  init(refutation: Finding, isDirect: Bool = false) {
+    self.refutation = refutation
+    self.isDirect = isDirect
+    dialectParameter = refutation.rule?.dialectParameter
+  }
 
   /// Adds the message on which the server probably acted.
   func triggered(by message: Witness?) -> PendingRefutation {
@@ -82,11 +90,13 @@ struct PendingRefutation {
     return finding
   }
 
-  /// - Parameter witnesses: the proof, if it is not that of the refutation.
-  func violating(_ clash: Clash, witnesses: [Witness?] = []) -> PendingRefutation {
+  /// Reports the finding to the property that repeats its rule too.
+  ///
+  /// - Parameter term: that of the step, if the values do not have it.
+  func violating(_ values: Values, in term: Term? = nil) -> PendingRefutation {
+    let violation = Finding(values, in: refutation.group, [], blaming: refutation.position)
     var finding = self
-    finding.contradiction = Finding(
-      clash, in: refutation.group, witnesses.compactMap(\.self), blaming: refutation.position)
+    finding.contradiction = term.map { violation.taken(by: refutation.server, in: $0) } ?? violation
     return finding
   }
 }
@@ -95,8 +105,8 @@ extension PendingRefutation: SampledFinding {
   var sort: FindingSort {
     let traits = "\(condition != nil && shortfall == nil) \(contradiction != nil) \(input)"
     return FindingSort(
-      rules: refutation.nearMisses.map(\.rule.name) + [traits], group: refutation.group,
-      servers: [refutation.server] + refutation.clash.distinctServers)
+      rules: [refutation.name, traits], group: refutation.group,
+      servers: [refutation.server] + refutation.values.distinctServers)
   }
 
   var unlistedCount: Int {

@@ -26,33 +26,45 @@ struct Recorder: StepReader {
 
   func note(_ reason: UnusedEvidence.Reason) { findings.result.unusedEvidence.note(reason, at: event) }
 
-  func finding(_ shown: Statement, _ miss: NearMiss, because causes: [Witness?] = []) -> PendingRefutation {
+  func finding(
+    _ shown: Statement, _ miss: Values, as gravity: Gravity = .ofRule, because causes: [Witness?] = []
+  ) -> PendingRefutation {
     var lines: [Witness] = []
     for case let cause? in causes where !lines.contains(where: { $0.position == cause.position }) {
       lines.append(cause)
     }
-    return PendingRefutation(refutation: Finding(of: event, shown, [miss], causes: lines))
+    return PendingRefutation(refutation: Finding(of: event, shown, miss, causes: lines).weighed(as: gravity))
+  }
+
+  /// A finding that rests on the state at its line.
+  func directFinding(_ shown: Statement, _ miss: Values, as gravity: Gravity, because causes: [Witness?])
+    -> PendingRefutation
+  {
+    let refutation = Finding(of: event, shown, miss, causes: causes.compactMap(\.self).uniqued)
+    return PendingRefutation(refutation: refutation.weighed(as: gravity), isDirect: true)
   }
 
   /// Rejects the line by the state at that line; a harmless failure is a deviation.
-  func refute(_ shown: Statement, _ miss: NearMiss?, because causes: Witness?...) {
-    refute(shown, miss.map { [$0] } ?? [], because: causes)
+  func refute(_ shown: Statement, _ miss: Values?, as gravity: Gravity = .ofRule, because causes: Witness?...)
+  {
+    refute(shown, miss.asList, as: gravity, because: causes)
   }
 
-  func refute(_ shown: Statement, _ misses: [NearMiss], because causes: [Witness?]) {
-    for miss in misses {
-      let refutation = Finding(of: event, shown, [miss], causes: causes.compactMap(\.self).uniqued)
-      record(PendingRefutation(refutation: refutation, isDirect: true))
-    }
+  func refute(
+    _ shown: Statement, _ misses: [Values], as gravity: Gravity = .ofRule, because causes: [Witness?]
+  ) {
+    for miss in misses { record(directFinding(shown, miss, as: gravity, because: causes)) }
   }
 
   /// Reports to a property what its lines prove without a rejected step.
   func violate(
-    _ clash: Clash, _ witnesses: Witness?..., blaming line: SourcePosition? = nil,
+    _ values: Values, in term: Term? = nil, by witnesses: Witness?..., blaming line: SourcePosition? = nil,
     assuming premises: Needs = []
   ) {
-    var found = Finding(clash, in: event.group, witnesses.compactMap(\.self), blaming: line ?? event.position)
+    var found = Finding(
+      values, in: event.group, witnesses.compactMap(\.self), blaming: line ?? event.position)
     found.premises = premises
+    if let term { found = found.taken(by: event.server, in: term) }
     findings.contradictions.add(found)
   }
 
@@ -73,9 +85,9 @@ struct Recorder: StepReader {
     let countsQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(finding.refutation.rule)
     finding.countsDeclaredVoters =
       configurations.declared != nil && (countsQuorum || finding.shortfall != nil)
-    if !isComplete { finding.refutation.nearMisses[0].dialectParameter = nil }
-    if case let miss = finding.refutation.nearMisses[0], miss.isDeviation {
-      return findings.deviations.add(miss, at: event) { finding.refutation }
+    if finding.refutation.isDeviation {
+      return findings.deviations.add(
+        finding.refutation, at: event, acceptedBy: isComplete ? finding.dialectParameter : nil)
     }
     let judge = FindingJudge(group: group, quorums: quorumRecord)
     switch judge.testCondition(of: finding) {
@@ -120,13 +132,13 @@ struct Recorder: StepReader {
 
   /// Keeps a finding that rests on those values; it is a proof only if the trace is declared complete.
   func recordAsWritten(_ found: PendingRefutation) {
-    if isComplete { tested(found.refutation.nearMisses[0].rule) }
+    if isComplete, let rule = found.refutation.rule { tested(rule) }
     record(found.provided(isComplete ? nil : .inDoubt(.everyChange)))
   }
 
   /// Rejects a message for contradicting its sender's state.
-  func refuteSent(_ miss: NearMiss) {
+  func refuteSent(_ miss: Values, as gravity: Gravity = .ofRule) {
     let request = event.message?.body.isResponse == true ? process.handling.receipt : nil
-    refute(sentStatement, miss, because: process.lastLines.role, request, process.lastLines.log)
+    refute(sentStatement, miss, as: gravity, because: process.lastLines.role, request, process.lastLines.log)
   }
 }

@@ -57,7 +57,7 @@ package struct ReplayResult {
     // A deviation is not called harmless once one like it has done harm.
     let harmful = Set(
       proven.filter { !$0.isDirect }.compactMap(\.refutation.rule).map { Self.milderForms[$0] })
-    conformance.removeDeviations { harmful.contains($0.nearMisses[0].rule) }
+    conformance.removeDeviations { harmful.contains($0.rule) }
     conformance.suspects = Rule.allCases.compactMap { found.suspects[$0] }
     if found.partial.events > 0 {
       let open = unexplained.filter { $0.hasDistinctServers(replay.symbols) }
@@ -149,8 +149,8 @@ package struct ReplayResult {
         all.append(line)
         continue
       }
-      let isRepeated = last.nearMisses.contains { $0.rule == line.rule }
-      if !isRepeated { all[all.count - 1].nearMisses += line.nearMisses }
+      let isRepeated = last.breaches.contains { $0.rule == line.rule }
+      if !isRepeated { all[all.count - 1].furtherBreaches.append(line) }
     }
     // A bound may blame an earlier line than the one that exposes it.
     let isOneFile = all.allSatisfy { $0.position.file == all[0].position.file }
@@ -165,7 +165,7 @@ extension Finding {
   ///
   /// A server's ID may appear after the rejected line, or never, if only its file names it.
   fileprivate func hasDistinctServers(_ symbols: TraceSymbols) -> Bool {
-    let distinctServers = clash.distinctServers
+    let distinctServers = values.distinctServers
     return !symbols.isDoubtful(server)
       && Set(distinctServers.map(symbols.canonical)).count == distinctServers.count
       && !distinctServers.contains(where: symbols.isNamedByFile)

@@ -55,11 +55,12 @@ struct Corrections: StepReader {
   }
 
   private func report(_ late: OutdatedTerms.LateRequest, to peer: ServerID, in term: Term) {
-    if late.isMixed { recorder.refute(sentStatement, late.miss) }
+    if late.isMixed { recorder.refute(sentStatement, late.miss, as: .inDoubt) }
     // If every message keeps the rules, a commit of the request's own term can do no harm.
     guard late.isMixed || declaresEveryMessage else { return }
     let request = MixedCommits.Request(
-      step: recorder.finding(sentStatement, late.miss).refutation, rpc: event.rpc, trusted: late.trusted,
+      step: recorder.finding(sentStatement, late.miss, as: .inDoubt).refutation, rpc: event.rpc,
+      trusted: late.trusted,
       isCertain: late.isMixed)
     outdatedTerms.mixedCommits.note(request, to: peer, in: term)
   }

@@ -145,14 +145,14 @@ struct ClaimedMatches {
     for claim in link.claims where claim.verified < commit.index && commit.index <= claim.index {
       let leadersEnd = link.excesses.first { $0.index == claim.index }?.logEnd
       guard claim.isConfirmed || leadersEnd != nil else { continue }
-      let miss = NearMiss(
-        of: .acknowledgesOnlyVerified, expected: .index(claim.verified), found: .index(claim.index))
+      let miss = Values.breaks(
+        .acknowledgesOnlyVerified, expected: .index(claim.verified), found: .index(claim.index))
       let causes = [claim.logEnd, claim.request, claim.isConfirmed ? nil : leadersEnd, commit.line]
       let refutation = Finding(
         group: group,
         step: Witness(
           position: claim.response.position, server: link.follower, statement: claim.response.statement),
-        nearMisses: [miss],
+        values: miss,
         causes: causes.compactMap(\.self).filter { $0.position != claim.response.position })
       return PendingRefutation(refutation: refutation)
     }

@@ -14,7 +14,7 @@ struct UnfoundedMatch {
   /// The acceptance as the wrong step, with a line that shows its effect on an index.
   func finding(for index: LogIndex, effect: Witness? = nil) -> PendingRefutation {
     let refutation = Finding(
-      group: group, step: response, nearMisses: [NearMiss(lacking: previous)],
+      group: group, step: response, values: Values.lacksPrevious(previous),
       causes: [request, effect].compactMap(\.self))
     return PendingRefutation(refutation: refutation).violating(
       .acknowledgedBehindOther(response.server, index, previous: previous, own: nil))

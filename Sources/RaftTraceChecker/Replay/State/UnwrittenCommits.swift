@@ -60,16 +60,17 @@ struct UnwrittenCommits {
         !(commit.assumesConfiguration && mayHaveChanged)
       else { return nil }
       let missing = commit.replicas.compactMap(evidence)
-      let stored = RuleFault.Tally(among: voters) { voter in
+      let stored = Values.Tally(among: voters) { voter in
         backing.includes(voter) && !missing.contains { $0.server == voter }
       }
       // After a restart the disk may be at fault instead of the commit, and a leader cannot see its followers' disks.
       let isLeadersFault = missing.allSatisfy { $0.server == backing.server && !$0.statement.isStart }
       let isProven = commit.votersWithoutQuorum(replay.symbols) { $0.proof != nil } != nil
       var found = Finding(
-        .step(.fewCopies(commit.index, stored), by: backing.server, in: backing.term),
+        .fewCopies(commit.index, stored),
         in: backing.group, (commit.lines + missing).sorted { $0.position < $1.position },
-        blaming: isLeadersFault ? backing.position : nil)
+        blaming: isLeadersFault ? backing.position : nil
+      ).taken(by: backing.server, in: backing.term)
       if commit.assumesConfiguration { found.premises.insert(.fixedVoters) }
       if !isProven { found.premises.insert(.everyWrite) }
       return found

@@ -17,9 +17,9 @@ extension Findings {
       if found.usesCarriedValue, found.firstUnexplained.map(statedLines.contains) == true { continue }
       if let line = found.firstUnexplained, !known.insert(line).inserted { continue }
       if found.needs.isEmpty {
-        names.nameless.identify(voterOf: found.clash, names.symbols)
+        names.nameless.identify(voterOf: found, names.symbols)
         violate(found)
-      } else if !found.clash.isVoid(names.symbols), !names.isAmbiguous(found) {
+      } else if !found.values.isVoid(names.symbols), !names.isAmbiguous(found) {
         doubt(found, needing: found.needs)
       }
     }
@@ -35,25 +35,6 @@ extension Findings {
       return "the membership that includes \(symbols.displayName(server)), with which messages are exchanged"
     case .unknownConfiguration where isAboutQuorums: return "the configuration of each leader"
     default: return nil
-    }
-  }
-}
-
-extension Clash {
-  var repeatedProperty: PropertyKind? {
-    switch self {
-    case .step(let fault, _, _): fault.property
-    case .voteChanged: .voteDurable
-    case .campaignWithoutNewTerm, .candidateVotesForOther, .logTermNotBelowCampaign: .campaignWellFormed
-
-    case .commitBeyondLog: .commitLeLast
-    case .appliedBeyondCommit: .appliedLeCommit
-    case .appliedOutOfOrder: .applyInOrder
-    case .acknowledgedBehindOther: .prevLogConform
-    case .committedBeyondVerified: .followerCommitBound
-
-    case .durableTermLost, .durableEntriesLost: .identityStable
-    default: nil
     }
   }
 }

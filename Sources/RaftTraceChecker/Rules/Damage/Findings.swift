@@ -107,11 +107,11 @@ struct Findings {
   }
 
   /// Records a violation for which an event's line is to blame.
-  mutating func violate(_ clash: Clash, at event: TraceEvent, witnesses: @autoclosure () -> [Witness]) {
+  mutating func violate(_ values: Values, at event: TraceEvent, witnesses: @autoclosure () -> [Witness]) {
     let property = property
     violate(
       Finding(
-        property: property, group: event.group, clash: clash, witnesses: witnesses(),
+        property: property, group: event.group, values: values, witnesses: witnesses(),
         firstUnexplained: event.position))
   }
 

@@ -144,6 +144,6 @@ extension TraceEvent {
 extension Finding {
   /// The group and the term that have two proven leaders.
   fileprivate var contestedElection: (GroupID, Term)? {
-    if case .twoLeaders(_, _, let term) = clash { (group, term) } else { nil }
+    if case .twoLeaders(_, _, let term) = values { (group, term) } else { nil }
   }
 }

@@ -20,11 +20,11 @@ struct NamelessServers {
   }
 
   /// Merges a nameless server with a named one if it voted both for itself and for that server, unless they are peers.
-  func identify(voterOf clash: Clash, _ symbols: TraceSymbols) {
+  func identify(voterOf violation: Finding, _ symbols: TraceSymbols) {
     let (voter, candidates): (ServerID, [ServerID])
-    switch clash {
-    case .step(.votesTwice(let a, let b), let server, _), .voteChanged(let server, let a, let b, _):
-      voter = server
+    switch violation.values {
+    case .votesTwice(let a, let b), .voteChanged(_, let a, let b, _):
+      voter = violation.culprit
       candidates = [a, b]
     case .candidateVotesForOther(let server, let votedFor?, _):
       voter = server

@@ -28,7 +28,7 @@ extension PropertySet {
     let hasUnknownOffice = proven.contradictions.count < replay.contradictions.count
     for i in findings.indices {
       for violation in findings[i].violations {
-        names.nameless.identify(voterOf: violation.clash, names.symbols)
+        names.nameless.identify(voterOf: violation, names.symbols)
       }
       findings[i].add(proven, assuming: omitsLines ? [] : .everyChange, names)
       guard hasUnknownOffice, findings[i].property == .commitCurrentTerm else { continue }
@@ -42,8 +42,8 @@ extension TreePaths {
   /// Whether a leader may have stepped down without a line, and learned of its commit from a later leader.
   fileprivate func explains(_ found: Finding) -> Bool {
     guard found.premises.contains(.everyStepDown), found.group == group,
-      case .step(.commitsOldTerm(let entry, _), _, let term) = found.clash
+      case .commitsOldTerm(let entry, _) = found.values
     else { return false }
-    return mayBeLearned(entry, since: term.next, basis: .office)
+    return mayBeLearned(entry, since: found.term.next, basis: .office)
   }
 }

@@ -8,7 +8,7 @@ struct ServerNames {
   /// Whether a violation names a server that shared its name with another, so that its lines cannot be attributed.
   func isAmbiguous(_ violation: Finding) -> Bool {
     var servers = violation.witnesses.map(\.server)
-    if case .twoLeaders(let a, let b, _) = violation.clash { servers += [a, b] }
+    if case .twoLeaders(let a, let b, _) = violation.values { servers += [a, b] }
     return servers.contains(where: symbols.isDoubtful)
   }
 }

@@ -35,15 +35,15 @@ struct Acknowledgements: StepReader {
     let previous = refusal.previous.value
     let own: ReplayValue? = refusal.ownTerm.map { .position(LogPosition(term: $0, index: previous.index)) }
     if !isBeyondLog {
-      recorder.refuteSent(NearMiss(lacking: previous, found: own ?? refusal.last.map { .index($0) }))
+      recorder.refuteSent(Values.lacksPrevious(previous, found: own ?? refusal.last.map { .index($0) }))
     }
     recorder.violate(
       .acknowledgedBehindOther(event.server, index, previous: previous, own: refusal.ownTerm),
-      refusal.previous.witness(.askedToAppend(after: previous)), event.witness(.acknowledged(index)))
+      by: refusal.previous.witness(.askedToAppend(after: previous)), event.witness(.acknowledged(index)))
   }
 
-  private func missOfMatch(_ index: LogIndex, verified: LogIndex) -> NearMiss {
-    NearMiss(of: .acknowledgesOnlyVerified, expected: .index(verified), found: .index(index))
+  private func missOfMatch(_ index: LogIndex, verified: LogIndex) -> Values {
+    Values.breaks(.acknowledgesOnlyVerified, expected: .index(verified), found: .index(index))
   }
 
   /// An acknowledgement claims that the request's entries are in the log, and promises to keep them.
@@ -109,7 +109,8 @@ struct Acknowledgements: StepReader {
       return
     }
     let index = request.append?.reach ?? previous.index
-    let found = recorder.finding(sentStatement, NearMiss(lacking: previous), because: [request.line.receipt])
+    let found = recorder.finding(
+      sentStatement, Values.lacksPrevious(previous), because: [request.line.receipt])
     recorder.recordUnlessAlone(
       found.violating(.acknowledgedBehindOther(event.server, index, previous: previous, own: nil)),
       in: request.term)
@@ -195,12 +196,5 @@ struct Acknowledgements: StepReader {
     recorder.recordUnlessAlone(
       first.match.finding(for: commit, effect: event.witness(shown)), in: backing.term)
     peers.server(in: first.slot).following.unfounded?.isStanding = false
-  }
-}
-
-extension NearMiss {
-  /// A follower has accepted a request without holding the entry before it.
-  init(lacking previous: LogPosition, found: ReplayValue? = nil) {
-    self.init(of: .acceptNeedsPrevious, expected: .position(previous), found: found)
   }
 }

@@ -27,8 +27,8 @@ struct Applying: StepReader {
 
   // MARK: - In order
 
-  private func missOfOrder(_ index: LogIndex, expected: LogIndex) -> NearMiss {
-    NearMiss(of: .appliedInOrder, expected: .index(expected), found: .index(index))
+  private func missOfOrder(_ index: LogIndex, expected: LogIndex) -> Values {
+    Values.breaks(.appliedInOrder, expected: .index(expected), found: .index(index))
   }
 
   private func findingOfOrder(_ line: Line, after last: Line?) -> PendingRefutation {
@@ -44,7 +44,7 @@ struct Applying: StepReader {
     process.appliedEntries.outdatedSnapshot = witness
     guard lasting.recording.hasEveryMessage, !isComplete else { return }
     let miss = missOfOrder(index, expected: last.index)
-    recorder.refute(witness.statement, miss.inDoubt(), because: last.witness)
+    recorder.refute(witness.statement, miss, as: .inDoubt, because: last.witness)
   }
 
   private func advance(toSnapshot line: Line) {
@@ -119,7 +119,7 @@ struct Applying: StepReader {
     let isRepetition = index == last.index && earlier.outdatedSnapshot == nil && !isComplete
     if isOvertaken || isRepetition {
       let miss = missOfOrder(index, expected: last.index.next)
-      return recorder.refute(line.witness.statement, miss.inDoubt(), because: last.witness)
+      return recorder.refute(line.witness.statement, miss, as: .inDoubt, because: last.witness)
     }
     process.appliedEntries.hasGoneBack = !isComplete
     let request = earlier.outdatedRequest.flatMap { $0.index.next == index ? $0.witness : nil }
@@ -142,17 +142,17 @@ struct Applying: StepReader {
 
   // MARK: - Within the commit index
 
-  private func missOfEarly(_ applied: LogIndex, _ commit: LogIndex) -> NearMiss {
-    NearMiss(of: .appliedWithinCommit, expected: .index(commit), found: .index(applied))
+  private func missOfEarly(_ applied: LogIndex, _ commit: LogIndex) -> Values {
+    Values.breaks(.appliedWithinCommit, expected: .index(commit), found: .index(applied))
   }
 
   /// Compares an entry with the last line of a commit, if the process has written these lines in that order so far.
   private func checkFollowsCommit(_ line: Line) {
     if let commit = knownCommits.written, line.index > commit, process.appliedEntries.followsCommit {
-      let clash = Clash.appliedBeyondCommit(event.server, lastApplied: line.index, commitIndex: commit)
+      let values = Values.appliedBeyondCommit(event.server, lastApplied: line.index, commitIndex: commit)
       let miss = missOfEarly(line.index, commit)
       let found = recorder.finding(line.witness.statement, miss, because: [knownCommits.line])
-      recorder.recordAsWritten(found.violating(clash))
+      recorder.recordAsWritten(found.violating(values))
     }
     process.appliedEntries.followsCommit = line.index <= knownCommits.written ?? .zero
   }
@@ -194,7 +194,8 @@ struct Applying: StepReader {
     // After a commit index has fallen, only a line that still shows the applied index contradicts it.
     guard !wasCommitted || shown > commit else { return }
     recorder.violate(
-      .appliedBeyondCommit(event.server, lastApplied: applied.index, commitIndex: commit), applied.witness,
+      .appliedBeyondCommit(event.server, lastApplied: applied.index, commitIndex: commit),
+      by: applied.witness,
       event.witness(ofCommit: commit), blaming: wasCommitted ? nil : applied.witness.position)
     guard followsEachStep, shown > commit else { return }
     recorder.refute(.appliedThrough(shown), missOfEarly(shown, commit), because: knownCommits.line)

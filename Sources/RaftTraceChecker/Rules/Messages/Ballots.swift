@@ -13,7 +13,7 @@ struct Ballots: StepReader {
       return cast(Ballot(term: term, candidate: candidate), .voted(candidate: candidate, term))
     }
     if OneVote.judge(vote: candidate, after: vote) == .contradicted {
-      let miss = NearMiss(of: .grantNeedsVote, expected: .server(vote), found: .server(candidate))
+      let miss = Values.breaks(.grantNeedsVote, expected: .server(vote), found: .server(candidate))
       recorder.refute(sentStatement, miss, because: process.lastLines.vote, process.handling.receipt)
     }
     implied.cast(Ballot(term: term, candidate: candidate))
@@ -49,21 +49,21 @@ struct Ballots: StepReader {
     if implied.isExact { lasting.promises[ballot.term]?.isBroken = true }
   }
 
-  static func missOfUnaskedVote(expected: ReplayValue?, for candidate: ServerID?) -> NearMiss {
-    NearMiss(of: .voteIsAsked, expected: expected, found: .server(candidate))
+  static func missOfUnaskedVote(expected: ReplayValue?, for candidate: ServerID?) -> Values {
+    Values.breaks(.voteIsAsked, expected: expected, found: .server(candidate))
   }
 
-  func missOfChange(from given: ServerID, to other: ServerID?) -> NearMiss? {
+  func missOfChange(from given: ServerID, to other: ServerID?) -> Values? {
     let support = OneVote.judge(vote: other.map { symbols.canonical($0) }, after: symbols.canonical(given))
     guard support == .contradicted else { return nil }
-    return NearMiss(of: .voteIsKept, expected: .server(given), found: .server(other))
+    return Values.breaks(.voteIsKept, expected: .server(given), found: .server(other))
   }
 
   /// Tests a server's first vote in its term, at the step that casts it.
-  private func missOfFirstVote(for candidate: ServerID, in term: Term) -> NearMiss? {
+  private func missOfFirstVote(for candidate: ServerID, in term: Term) -> Values? {
     if candidate == event.server {
       guard kinds.showsRoles, let role = implied.role, role.isPassive, !has(.asksItself) else { return nil }
-      return NearMiss(of: .ownVoteInCampaign, expected: .role(.candidate), found: .role(role))
+      return Values.breaks(.ownVoteInCampaign, expected: .role(.candidate), found: .role(role))
     }
     let own = process.ownLog.lastEntry
     if dialect.showsMessages {
@@ -87,11 +87,11 @@ struct Ballots: StepReader {
   }
 
   /// The request that arrived last must be the candidate's, in the term of the vote.
-  func missOfRequest(_ request: Ballot, for candidate: ServerID, in term: Term) -> NearMiss? {
+  func missOfRequest(_ request: Ballot, for candidate: ServerID, in term: Term) -> Values? {
     guard let asker = request.candidate, areOne(asker, candidate) else {
-      return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(request.candidate))
+      return Values.breaks(.voteIsAsked, expected: .server(candidate), found: .server(request.candidate))
     }
     return request.term == term
-      ? nil : NearMiss(of: .voteIsAsked, expected: .term(term), found: .term(request.term))
+      ? nil : Values.breaks(.voteIsAsked, expected: .term(term), found: .term(request.term))
   }
 }

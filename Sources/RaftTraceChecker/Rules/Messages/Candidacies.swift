@@ -4,8 +4,8 @@
 struct Candidacies: StepReader {
   let step: ReplayedStep
 
-  static func missOfCampaign(from term: Term, in shown: Term) -> NearMiss {
-    NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
+  static func missOfCampaign(from term: Term, in shown: Term) -> Values {
+    Values.breaks(.candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
   }
 
   // MARK: - A campaign begins
@@ -40,7 +40,7 @@ struct Candidacies: StepReader {
     guard shown != term.next, !mayFollowLastMessage(shown), showsEachTerm else { return }
     let miss = Self.missOfCampaign(from: term, in: shown)
     MissingSteps(step: step).reject(
-      .becameCandidate(shown), miss.harmless(if: event.shownRole != .leader),
+      .becameCandidate(shown), miss, as: Gravity(isHarmless: event.shownRole != .leader),
       lacking: MissingStep(.termChange, term: shown.previous),
       because: [process.lastLines.term, process.handling.receipt])
   }
@@ -86,8 +86,8 @@ struct Candidacies: StepReader {
     guard showsEachRole || role.logged.contains(.becomeFollower) else { return }
     recorder.tested()
     guard role.value == .leader else { return }
-    let miss = NearMiss(
-      of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))
+    let miss = Values.breaks(
+      .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))
     MissingSteps(step: step).reject(
       shown, miss, lacking: MissingStep(.becomeFollower),
       because: [process.lastLines.role, process.handling.receipt])
@@ -120,7 +120,7 @@ struct Candidacies: StepReader {
     recorder.credit(.candidateRaisesTerm)
     if let earlier, earlier.value.role != .preCandidate {
       recorder.violate(
-        .campaignWithoutNewTerm(event.server, term), earlier.witness(.inTerm(term)), candidacy(in: term))
+        .campaignWithoutNewTerm(event.server, term), by: earlier.witness(.inTerm(term)), candidacy(in: term))
     }
     checkVotesForItself(in: term)
     checkLogIsOlder(state.logEnd, than: term)
@@ -137,7 +137,7 @@ struct Candidacies: StepReader {
   private func checkVotesForItself(in term: Term) {
     guard case .known(let vote?) = state.votedFor, vote != event.server else { return }
     guard isAfter, !has(.asksItself) else { return }
-    recorder.violate(.candidateVotesForOther(event.server, votedFor: vote, term), candidacy(in: term))
+    recorder.violate(.candidateVotesForOther(event.server, votedFor: vote, term), by: candidacy(in: term))
   }
 
   private func checkLogIsOlder(_ end: LogEnd, than term: Term) {
@@ -146,7 +146,7 @@ struct Candidacies: StepReader {
     let isFromBootstrap =
       lasting.bootstrapIndex > .zero && end.index.value.mayBeAtMost(lasting.bootstrapIndex)
     guard !isFromBootstrap else { return }
-    recorder.violate(.logTermNotBelowCampaign(event.server, term, lastLogTerm: last), candidacy(in: term))
+    recorder.violate(.logTermNotBelowCampaign(event.server, term, lastLogTerm: last), by: candidacy(in: term))
   }
 
   private func candidacy(in term: Term) -> Witness {

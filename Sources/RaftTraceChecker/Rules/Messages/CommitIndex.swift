@@ -23,9 +23,8 @@ struct CommitIndex: StepReader {
     recorder.credit(.commitDoesNotFall)
     guard commit < earlier.value, !isState else { return }
     recorder.violate(
-      .step(
-        .lowersCommit(from: earlier.value, to: commit), by: event.server, in: carried.after.term ?? .zero),
-      earlier.commitWitness,
+      .lowersCommit(from: earlier.value, to: commit), in: carried.after.term ?? .zero,
+      by: earlier.commitWitness,
       event.witness(ofCommit: commit))
     let miss = Self.missOfFall(from: earlier.value, to: commit)
     if followsEachStep { return refuteCommit(commit, miss) }
@@ -47,14 +46,14 @@ struct CommitIndex: StepReader {
     let origin = earlier.flatMap { $0.value == commit ? $0.witness(.commitIs(commit)) : nil }
     let line = rises ? event.witness(ofCommit: commit) : origin ?? event.witness(.commitIs(commit))
     recorder.violate(
-      .commitBeyondLog(event.server, commitIndex: commit, lastLogIndex: last), line, event.logEndWitness)
+      .commitBeyondLog(event.server, commitIndex: commit, lastLogIndex: last), by: line, event.logEndWitness)
   }
 
-  static func missOfFall(from earlier: LogIndex, to commit: LogIndex) -> NearMiss {
-    NearMiss(of: .commitDoesNotFall, expected: .index(earlier), found: .index(commit))
+  static func missOfFall(from earlier: LogIndex, to commit: LogIndex) -> Values {
+    Values.breaks(.commitDoesNotFall, expected: .index(earlier), found: .index(commit))
   }
 
-  private func refuteCommit(_ commit: LogIndex, _ miss: NearMiss) {
+  private func refuteCommit(_ commit: LogIndex, _ miss: Values) {
     // A line without the end of the log needs the one that showed it.
     let needsEnd = miss.rule == .commitWithinLog && !state.lastLogIndex.isKnown
     let end = needsEnd ? carried.log.last?.proof.last : nil
@@ -91,7 +90,7 @@ struct CommitIndex: StepReader {
     let ledTerm = isAdvance ? termOfOwnCommit(commit) : nil
     let hasRisen = ledTerm != nil || hasRisenInRole
     if let last = endOfLog(hasRisen: hasRisen, isAdvance: isAdvance), commit > last {
-      refuteCommit(commit, NearMiss(of: .commitWithinLog, expected: .index(last), found: .index(commit)))
+      refuteCommit(commit, Values.breaks(.commitWithinLog, expected: .index(last), found: .index(commit)))
     }
     if let ledTerm { return leaderCommits.checkLeaderCommit(commit, in: ledTerm) }
 
@@ -172,14 +171,14 @@ struct CommitIndex: StepReader {
       $0.value == requests.reach ? $0.witness(.verified($0.value)) : nil
     }
     recorder.violate(
-      .committedBeyondVerified(event.server, commit, term, verified: requests.reach), farthest,
+      .committedBeyondVerified(event.server, commit, term, verified: requests.reach), by: farthest,
       event.witness(ofCommit: commit))
   }
 
   /// - Parameter isAnnounced: whether the leader has reported a commit.
-  static func missOfBound(_ bound: LogIndex, _ commit: LogIndex, isAnnounced: Bool) -> NearMiss {
-    NearMiss(
-      of: isAnnounced ? .followerCommitBound : .commitNeedsCause, expected: .index(bound),
+  static func missOfBound(_ bound: LogIndex, _ commit: LogIndex, isAnnounced: Bool) -> Values {
+    Values.breaks(
+      isAnnounced ? .followerCommitBound : .commitNeedsCause, expected: .index(bound),
       found: .index(commit))
   }
 

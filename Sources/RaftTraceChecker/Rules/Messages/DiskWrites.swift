@@ -15,13 +15,13 @@ struct DiskWrites: StepReader {
     guard isStanding, promise.index >= index, peers.server(in: slot).following.term == term,
       !peers.server(in: slot).promises.disk.hasUnloggedWrite
     else { return }
-    let miss = NearMiss(of: .acknowledgesOnlyStored, expected: .index(limit.index), found: .index(index))
+    let miss = Values.breaks(.acknowledgesOnlyStored, expected: .index(limit.index), found: .index(index))
     let accepted = peers.acceptedRequests(of: slot)
     let response = accepted.last { $0.request.value.body.reachedIndex == index }?.response ?? promise.witness
     let refutation = Finding(
       group: event.group,
       step: Witness(position: response.position, server: follower, statement: response.statement),
-      nearMisses: [miss], causes: [limit.witness, delivery])
+      values: miss, causes: [limit.witness, delivery])
     recorder.record(PendingRefutation(refutation: refutation).provided(.logsEveryWrite(slot: slot)))
   }
 

@@ -73,7 +73,7 @@ struct DivergentCommands: StepReader {
     let refutation = Finding(
       group: event.group,
       step: Witness(position: response.position, server: event.server, statement: response.statement),
-      nearMisses: [miss], causes: [request.receipt])
+      values: miss, causes: [request.receipt])
     return PendingRefutation(refutation: refutation)
   }
 

@@ -14,11 +14,11 @@ struct ElectionRestriction: StepReader {
   private var comparesEnds: Bool { !has(.comparesCommittableLogs) }
 
   /// - Parameter own: the voter's last entry, or any other that it holds.
-  func missOfLog(_ candidate: LogPosition?, _ own: LogPosition?) -> NearMiss? {
+  func missOfLog(_ candidate: LogPosition?, _ own: LogPosition?) -> Values? {
     guard let candidate, let own, comparesEnds,
       UpToDateVote.judge(candidate: candidate, voter: own) == .contradicted
     else { return nil }
-    return NearMiss(of: .voteLogUpToDate, expected: .position(own), found: .position(candidate))
+    return Values.breaks(.voteLogUpToDate, expected: .position(own), found: .position(candidate))
   }
 
   func compareLogsAtVote() {
@@ -75,10 +75,8 @@ struct ElectionRestriction: StepReader {
 
     let asked = Cited(request, at: logs.position, of: event.server)
     recorder.violate(
-      .step(
-        .votesForStaleLog(candidate: request.candidate, request.end, own: own), by: event.server,
-        in: request.term),
-      asked.witness(.candidateLog(candidate: request.candidate, request.term, request.end)),
+      .votesForStaleLog(candidate: request.candidate, request.end, own: own), in: request.term,
+      by: asked.witness(.candidateLog(candidate: request.candidate, request.term, request.end)),
       origin ?? (own == logs.voter ? asked.witness(.logEnd(own)) : event.witness(.logEnd(own))),
       event.witness(.voted(candidate: request.candidate, request.term)),
       assuming: restsOnWriting ? .everyChange : [])
@@ -93,11 +91,11 @@ struct ElectionRestriction: StepReader {
     let condition = KnownPromises(step: step).storage(of: held, through: held.index)
     let understatement = condition == nil ? blameUnderstatement(of: candidate, in: term) : nil
     // Messages show an entry that the voter has, but not where its log ends.
-    let fault = RuleFault.votesForStaleLog(
+    let fault = Values.votesForStaleLog(
       candidate: candidate, LogEnd(end), own: LogEnd(index: .unknown, term: .unknown))
     let found = recorder.finding(
       sentStatement, miss, because: [held.witness, understatement, held.restart, request])
-    recorder.record(found.provided(condition).violating(.step(fault, by: event.server, in: term)))
+    recorder.record(found.provided(condition).violating(fault, in: term))
   }
 
   /// Blames a candidate's understated log together with a vote that only it makes wrong, and returns its request.

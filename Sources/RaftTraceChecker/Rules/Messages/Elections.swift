@@ -72,7 +72,7 @@ struct Elections: StepReader {
     guard isComplete else {
       let line = found.refutation
       return MissingSteps(step: step).reject(
-        shown, line.nearMisses[0], lacking: MissingStep(.voteResponse, term: term), because: line.causes)
+        shown, line.values, lacking: MissingStep(.voteResponse, term: term), because: line.causes)
     }
     if !configurations.isCertain { found.contradiction?.premises = .fixedVoters }
     // No leader can have changed the membership before the first term.
@@ -109,9 +109,9 @@ struct Elections: StepReader {
     let support = ElectionQuorum.judge(among: electorate) { hasVoted($0) }
     guard support == .contradicted, let voters = electorate.shortfall(hasVoted)?.voters else { return nil }
     let counted = votes.supporters.map { $0.vote(for: event.server, in: votes.term) }
-    let miss = NearMiss(of: .leaderHasVotes, voters: voters, agrees: hasVoted)
+    let miss = Values.lacksMajority(for: .leaderHasVotes, among: voters, agrees: hasVoted)
     return recorder.finding(shown, miss, because: causes + counted).violating(
-      .step(.fewVotes(RuleFault.Tally(among: voters, supports: hasVoted)), by: event.server, in: votes.term))
+      .fewVotes(Values.Tally(among: voters, supports: hasVoted)), in: votes.term)
   }
 
   /// A candidate counts only the votes that have arrived.
@@ -120,8 +120,8 @@ struct Elections: StepReader {
     recorder.tested()
     let arrived = Set(lasting.campaigns[k].votes.map(\.server) + [event.server])
     guard let voter = voters.first(where: { !arrived.contains($0) }) else { return }
-    let miss = NearMiss(
-      of: .countedVotesArrived, expected: .servers(arrived.sorted()), found: .servers(voters))
+    let miss = Values.breaks(
+      .countedVotesArrived, expected: .servers(arrived.sorted()), found: .servers(voters))
     recorder.refute(
       .countedVote(voter: voter, lasting.campaigns[k].term), miss, because: process.lastLines.role,
       process.handling.receipt)

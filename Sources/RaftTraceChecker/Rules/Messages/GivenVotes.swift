@@ -62,9 +62,10 @@ struct GivenVotes: StepReader {
     if earlier.isStored, !isOfThisProcess { reportForgotten(earlier, now: shown.candidate) }
     let ballot = SecondVotes.Ballot(server: event.server, term: shown.term)
     let found = Finding(
-      .step(.votesTwice(first: earlier.candidate, second: shown.candidate), by: event.server, in: shown.term),
+      .votesTwice(first: earlier.candidate, second: shown.candidate),
       in: event.group,
-      [earlier.witness, line], blaming: event.position)
+      [earlier.witness, line], blaming: event.position
+    ).taken(by: event.server, in: shown.term)
     // A program that prints its vote for another server says that it has given that vote.
     let isGiven = needs.suggests(.delivery) && earlier.candidate != event.server
     let isProven = isOfThisProcess || earlier.isStored
@@ -97,10 +98,9 @@ struct GivenVotes: StepReader {
     let hasRestarted = vote.incarnation != knownPromises.incarnation
     let storage = hasRestarted ? vote.storage : nil
     let line = event.witness(now.map { .voted(candidate: $0, vote.term) } ?? .votedForNobody(vote.term))
-    recorder.violate(
-      .lostVote(of: event.server, for: vote.candidate, now: now, in: vote.term, inRestart: hasRestarted),
-      vote.witness, storage,
-      line)
+    let lost = Values.lostVote(
+      of: event.server, for: vote.candidate, now: now, in: vote.term, inRestart: hasRestarted)
+    recorder.violate(lost, in: vote.term, by: vote.witness, storage, line)
   }
 
   /// A vote is on disk after a completed write, and a candidate's own once a peer has granted its request.
@@ -129,8 +129,9 @@ struct GivenVotes: StepReader {
       $0.position < $1.position
     }
     let found = Finding(
-      .step(.votesTwice(first: first.server, second: event.server), by: voter, in: term), in: event.group,
-      lines, blaming: nil)
+      .votesTwice(first: first.server, second: event.server), in: event.group,
+      lines, blaming: nil
+    ).taken(by: voter, in: term)
     shared.secondVotes.prove(found, SecondVotes.Ballot(server: voter, term: term))
   }
 }

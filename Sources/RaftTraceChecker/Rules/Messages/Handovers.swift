@@ -23,8 +23,8 @@ struct Handovers: StepReader {
       else { return }
       lasting.timeoutNow?.isObeyed = true
       guard order.term.next < term else { return }
-      let miss = NearMiss(
-        of: .transferCampaignWasAsked, expected: .term(term.previous), found: .term(order.term))
+      let miss = Values.breaks(
+        .transferCampaignWasAsked, expected: .term(term.previous), found: .term(order.term))
       recorder.refute(sentStatement, miss, because: order.witness)
     default: break
     }
@@ -38,13 +38,13 @@ struct Handovers: StepReader {
     if implied.role == .leader, implied.term == campaign.term, let last = process.ownLog.last {
       guard let match = LedTerms(step: step).acknowledgement(of: target, below: last, k) else { return }
       return recorder.refuteSent(
-        NearMiss(of: .transferTargetIsCaughtUp, expected: .index(last), found: .index(match)))
+        Values.breaks(.transferTargetIsCaughtUp, expected: .index(last), found: .index(match)))
     }
     // The request may be logged late, so only the entries with which the leader was elected are certain to precede it.
     guard campaign.isWhole, let last = campaign.lastLog?.index, !campaign.isHeld(last, by: target),
       campaign.possibleEnds[target] == nil
     else { return }
-    recorder.refute(sentStatement, NearMiss(of: .transferTargetIsCaughtUp), because: campaign.request)
+    recorder.refute(sentStatement, Values.breaks(.transferTargetIsCaughtUp), because: campaign.request)
   }
 
   /// A transfer may be aborted without a message, so this needs a leader that shows `transferTarget`.
@@ -57,7 +57,7 @@ struct Handovers: StepReader {
       || prior.configuration.map { symbols[$0].isJoint } == true
     guard !mayBeChange else { return }
     recorder.tested()
-    let miss = NearMiss(of: .transferStopsCommands, expected: .server(nil), found: .server(target))
+    let miss = Values.breaks(.transferStopsCommands, expected: .server(nil), found: .server(target))
     recorder.refute(.appended(entry), miss, because: process.lastLines.role)
   }
 
@@ -68,7 +68,7 @@ struct Handovers: StepReader {
     else { return }
     recorder.tested()
     guard !symbols[change.configuration].hasVoter(event.server) else { return }
-    let miss = NearMiss(of: .removedLeaderStepsDown, expected: .role(.follower), found: .role(.leader))
+    let miss = Values.breaks(.removedLeaderStepsDown, expected: .role(.follower), found: .role(.leader))
     recorder.refute(
       .leads(lasting.campaigns[k].term), miss, because: change.witness, KnownCommits(step: step).line)
   }
@@ -96,7 +96,7 @@ struct Handovers: StepReader {
     else { return }
     recorder.refute(
       shown,
-      NearMiss(of: .campaignerIsVoter, expected: .servers(members.voters), found: .server(event.server)),
+      Values.breaks(.campaignerIsVoter, expected: .servers(members.voters), found: .server(event.server)),
       because: cause)
   }
 }

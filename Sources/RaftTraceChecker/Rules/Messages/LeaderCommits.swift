@@ -84,12 +84,12 @@ struct LeaderCommits: StepReader {
       recorder.record(found.triggered(by: uncountedReply(for: commit, k)).provided(isNew))
     } else if olderEntries.isFromEarlierTerm(commit, k) {
       let entryTerm = campaign.lastOlder.flatMap { $0.index == commit ? $0.term : nil }
-      let fault = RuleFault.commitsOldTerm(
+      let fault = Values.commitsOldTerm(
         LogEntry(index: commit, term: Observed(entryTerm)), isOnEveryVoter: false)
       let found = recorder.finding(
         shown(), OlderEntries.missOfEntryTerm(entryTerm, campaign.term), because: causes
       )
-      .violating(.step(fault, by: event.server, in: campaign.term))
+      .violating(fault, in: campaign.term)
       recorder.recordUnlessAlone(
         found.triggered(by: process.inputs.lastReply?.receipt).provided(isNew), in: campaign.term)
     }
@@ -101,11 +101,11 @@ struct LeaderCommits: StepReader {
   ) -> PendingRefutation? {
     let electorate = InternedVoters(backing.configurations, symbols)
     guard let voters = electorate.votersLacking(entryOf: backing.term, holds: holds) else { return nil }
-    let fault = RuleFault.fewCopies(commit, RuleFault.Tally(among: voters, supports: holds))
+    let fault = Values.fewCopies(commit, Values.Tally(among: voters, supports: holds))
     return recorder.finding(
-      shown, NearMiss(of: .commitNeedsQuorum, voters: voters, agrees: holds), because: causes()
+      shown, Values.lacksMajority(for: .commitNeedsQuorum, among: voters, agrees: holds), because: causes()
     )
-    .violating(.step(fault, by: event.server, in: backing.term))
+    .violating(fault, in: backing.term)
   }
 
   private func acknowledgementLines(_ k: Int) -> [Witness?] {

@@ -9,22 +9,22 @@ struct LeaderLog: StepReader {
   let step: ReplayedStep
 
   /// The failed requirement if a server that does not lead creates an entry.
-  static func missOfNonLeader(_ role: Role?) -> NearMiss {
-    NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: role.map { .role($0) })
+  static func missOfNonLeader(_ role: Role?) -> Values {
+    Values.breaks(.onlyLeaderAppends, expected: .role(.leader), found: role.map { .role($0) })
   }
 
-  static func missOfRemoval(expected: ReplayValue?, found: ReplayValue?) -> NearMiss {
-    NearMiss(of: .leaderKeepsLog, expected: expected, found: found)
+  static func missOfRemoval(expected: ReplayValue?, found: ReplayValue?) -> Values {
+    Values.breaks(.leaderKeepsLog, expected: expected, found: found)
   }
 
-  static func missOfNewEntry(_ entryTerm: Term?, in term: Term?) -> NearMiss? {
+  static func missOfNewEntry(_ entryTerm: Term?, in term: Term?) -> Values? {
     guard let entryTerm, let term, LeadersEntries.judge(creatingEntryOf: entryTerm, in: term) == .contradicted
     else { return nil }
-    return NearMiss(of: .entryOfCurrentTerm, expected: .term(term), found: .term(entryTerm))
+    return Values.breaks(.entryOfCurrentTerm, expected: .term(term), found: .term(entryTerm))
   }
 
   /// Compares a leader's state with its previous one, whatever steps lie between them.
-  func missSincePreviousState(_ last: LogPosition, _ term: Term) -> NearMiss? {
+  func missSincePreviousState(_ last: LogPosition, _ term: Term) -> Values? {
     guard let previous = process.previousState?.value, previous.currentTerm == .known(term),
       previous.role.value?.isActive == true, let before = previous.lastLog.value
     else { return nil }
@@ -41,7 +41,7 @@ struct LeaderLog: StepReader {
   func checkAgainstOwnLog(_ request: AppendEntriesRequest, _ message: Message) {
     if let commit = process.commitState.index, let sent = request.leaderCommit.value, sent > commit {
       return recorder.refuteSent(
-        NearMiss(of: .leaderCommitIsOwn, expected: .index(commit), found: .index(sent)))
+        Values.breaks(.leaderCommitIsOwn, expected: .index(commit), found: .index(sent)))
     }
     guard let miss = missOfSentEntries(request) else {
       return Progress(step: step).checkHeartbeat(request, message)
@@ -49,7 +49,7 @@ struct LeaderLog: StepReader {
     recorder.refuteSent(miss)
   }
 
-  private func missOfSentEntries(_ request: AppendEntriesRequest) -> NearMiss? {
+  private func missOfSentEntries(_ request: AppendEntriesRequest) -> Values? {
     guard let previous = request.prevLogIndex.value else { return nil }
     if let miss = missOfSent(LogEntry(index: previous, term: request.prevLogTerm)) { return miss }
     var expected = previous.next
@@ -62,7 +62,7 @@ struct LeaderLog: StepReader {
     return missOfSent(.index(reach), holding: .index(last))
   }
 
-  private func missOfSent(_ entry: LogEntry) -> NearMiss? {
+  private func missOfSent(_ entry: LogEntry) -> Values? {
     let sent: ReplayValue = entry.position.value.map { .position($0) } ?? .index(entry.index)
     if process.ownLog.contains(entry.term.value, at: entry.index) == false {
       let own =
@@ -75,8 +75,8 @@ struct LeaderLog: StepReader {
       ? missOfSent(sent, holding: nil) : nil
   }
 
-  private func missOfSent(_ sent: ReplayValue, holding own: ReplayValue?) -> NearMiss {
-    NearMiss(of: .entriesSentAreOwn, expected: own, found: sent)
+  private func missOfSent(_ sent: ReplayValue, holding own: ReplayValue?) -> Values {
+    Values.breaks(.entriesSentAreOwn, expected: own, found: sent)
   }
 
   /// Compares a leader's request with its other messages.
@@ -120,7 +120,7 @@ struct LeaderLog: StepReader {
     if older != nil || own != nil { recorder.tested() }
     if older != nil, older == lasting.campaigns[k].lastLog { lasting.campaigns[k].confirmsLastLog = true }
     let elected = lasting.campaigns[k].confirmsLastLog ? lasting.campaigns[k].lastLog : nil
-    var miss: NearMiss?
+    var miss: Values?
     if let older, !PossibleEntries(step: step).mayHold(older) {
       miss = missOfSent(.position(older), holding: nil)
     } else if let own, let last = lasting.campaigns[k].lastOlder ?? elected, own.index <= last.index {

@@ -27,17 +27,17 @@ struct LogChanges: StepReader {
     if process.handling.pending?.mayEnd(at: end) == true { process.handling.pending?.advance(to: end) }
   }
 
-  private func misses(of batch: EntryBatch, from first: LogIndex, to end: LogIndex) -> [NearMiss] {
+  private func misses(of batch: EntryBatch, from first: LogIndex, to end: LogIndex) -> [Values] {
     guard let role = implied.role, implied.term != nil, let last = process.ownLog.last else { return [] }
     recorder.tested()
     var expected = min(first, last.next)
     for entry in batch.entries {
       guard entry.index == expected else {
-        return [NearMiss(of: .entriesContiguous, expected: .index(expected), found: .index(entry.index))]
+        return [Values.breaks(.entriesContiguous, expected: .index(expected), found: .index(entry.index))]
       }
       expected = expected.next
     }
-    let miss: NearMiss?
+    let miss: Values?
     if role == .leader {
       if first <= last, LeadersEntries.removalByLeader == .contradicted {
         return [LeaderLog.missOfRemoval(expected: .index(last.next), found: .index(first))]
@@ -59,7 +59,7 @@ struct LogChanges: StepReader {
   }
 
   /// A stored entry is the one that the request brought.
-  func missOfAccepted(_ entry: LogEntry, _ pending: PendingAppend) -> NearMiss? {
+  func missOfAccepted(_ entry: LogEntry, _ pending: PendingAppend) -> Values? {
     if let sent = pending.accepted.knownTerm(at: entry.index), let term = entry.term.value, sent != term {
       return Self.missOfStored(.term(term), sent: .term(sent))
     }
@@ -68,20 +68,20 @@ struct LogChanges: StepReader {
       ? Self.missOfStored(.index(entry.index), sent: nil) : nil
   }
 
-  static func missOfStored(_ stored: ReplayValue?, sent: ReplayValue?) -> NearMiss {
-    NearMiss(of: .logAfterAccept, expected: sent, found: stored)
+  static func missOfStored(_ stored: ReplayValue?, sent: ReplayValue?) -> Values {
+    Values.breaks(.logAfterAccept, expected: sent, found: stored)
   }
 
-  static func missOfUnsent(_ stored: ReplayValue, expected: ReplayValue? = nil) -> NearMiss {
-    NearMiss(of: .entriesWereSent, expected: expected, found: stored)
+  static func missOfUnsent(_ stored: ReplayValue, expected: ReplayValue? = nil) -> Values {
+    Values.breaks(.entriesWereSent, expected: expected, found: stored)
   }
 
-  static func missOfConflict(_ expected: ReplayValue?, _ found: LogIndex) -> NearMiss {
-    NearMiss(of: .truncateOnlyOnConflict, expected: expected, found: .index(found))
+  static func missOfConflict(_ expected: ReplayValue?, _ found: LogIndex) -> Values {
+    Values.breaks(.truncateOnlyOnConflict, expected: expected, found: .index(found))
   }
 
   /// The requirements that a follower fails whose log ends where the last message cannot have brought it.
-  func missesOfUnrequested(_ end: LogIndex, after last: LogIndex, removes: Bool) -> [NearMiss] {
+  func missesOfUnrequested(_ end: LogIndex, after last: LogIndex, removes: Bool) -> [Values] {
     let removal = Self.missOfConflict(.index(last), end)
     guard let pending = process.handling.pending else {
       return [
@@ -92,7 +92,7 @@ struct LogChanges: StepReader {
     if pending.isAcceptable == false {
       let own: ReplayValue =
         process.ownLog.position(at: pending.previous).map { .position($0) } ?? .index(last)
-      return [NearMiss(lacking: pending.previousEntry, found: own)]
+      return [Values.lacksPrevious(pending.previousEntry, found: own)]
     }
     return [removes ? removal : Self.missOfStored(.index(end), sent: .index(max(pending.reach, last)))]
   }
@@ -110,7 +110,9 @@ struct LogChanges: StepReader {
         .truncated(from: index), miss, lacking: MissingStep(.becomeFollower),
         because: [process.lastLines.role, process.handling.receipt])
     } else if !isRollback, !isLeaders, followsEachStep, let miss = missOfTruncation(from: index) {
-      refuteChange(.truncated(from: index), [miss], because: KnownCommits(step: step).line)
+      let isRefuted = process.handling.pending?.refutesEntries(from: index, in: process.ownLog) == true
+      let gravity = Gravity(isHarmless: isRefuted && miss.rule == .truncateOnlyOnConflict)
+      refuteChange(.truncated(from: index), [miss], as: gravity, because: KnownCommits(step: step).line)
     }
     guard followsEachStep else { return }
     if process.handling.pending?.mayTruncate(from: index) == true {
@@ -121,10 +123,10 @@ struct LogChanges: StepReader {
     process.ownLog.setEnd(index.previous)
   }
 
-  private func missOfTruncation(from index: LogIndex) -> NearMiss? {
+  private func missOfTruncation(from index: LogIndex) -> Values? {
     if index <= process.commitState.floor {
-      return NearMiss(
-        of: .committedNotTruncated, expected: .index(process.commitState.floor), found: .index(index))
+      return Values.breaks(
+        .committedNotTruncated, expected: .index(process.commitState.floor), found: .index(index))
     }
     guard implied.role != nil, implied.term != nil, !process.handling.hasUnknownEffect else { return nil }
     guard dialect.showsMessages else { return nil }
@@ -133,15 +135,18 @@ struct LogChanges: StepReader {
       return nil
     }
     let conflict: ReplayValue? = if case .at(let first) = pending.conflict { .index(first) } else { nil }
-    return Self.missOfConflict(conflict, index).harmless(
-      if: pending.refutesEntries(from: index, in: process.ownLog))
+    return Self.missOfConflict(conflict, index)
   }
 
   /// Rejects a change of the log, which then keeps to no bound.
-  func refuteChange(_ shown: Statement, _ misses: [NearMiss], because cause: @autoclosure () -> Witness?) {
-    guard let first = misses.first else { return }
-    recorder.refute(shown, misses, because: [process.handling.receipt, process.lastLines.log, cause()])
-    guard !first.isDeviation else { return }
+  func refuteChange(
+    _ shown: Statement, _ misses: [Values], as gravity: Gravity = .ofRule,
+    because cause: @autoclosure () -> Witness?
+  ) {
+    guard !misses.isEmpty else { return }
+    recorder.refute(
+      shown, misses, as: gravity, because: [process.handling.receipt, process.lastLines.log, cause()])
+    guard gravity == .ofRule else { return }
     lasting.logHistory.isWrong = true
     lasting.promises.forgetEntries()
   }

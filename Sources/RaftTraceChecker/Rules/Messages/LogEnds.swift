@@ -112,8 +112,7 @@ struct LogEnds: StepReader {
       }
       process.ownLog = ShownLog(last: shown, term: term ?? snapshot.lastIncludedTerm.value)
     } else if !mayRollBack(from: last, to: shown) {
-      let misses = missesOfFollower(shown, last, term)
-      guard misses.isEmpty else { return refuteEnd(misses) }
+      if refutesFollower(shown, last, term) { return }
       process.ownLog.forget(after: min(process.commitState.floor, shown))
     }
     process.ownLog.setEnd(shown, term: term)
@@ -123,22 +122,24 @@ struct LogEnds: StepReader {
     rollsBack && shown < last && shown >= process.commitState.floor
   }
 
-  private func missesOfFollower(_ shown: LogIndex, _ last: LogIndex, _ term: Term?) -> [NearMiss] {
-    guard implied.role != nil, implied.term != nil, dialect.showsMessages else { return [] }
+  private func refutesFollower(_ shown: LogIndex, _ last: LogIndex, _ term: Term?) -> Bool {
+    guard implied.role != nil, implied.term != nil, dialect.showsMessages else { return false }
     let removes = shown < last
     // It has removed entries that the request shows to be wrong, although the request itself is not accepted.
     let keepsPrefix = process.ownLog.contains(term, at: shown) != false && shown >= process.commitState.floor
     if removes, keepsPrefix,
       process.handling.pending?.refutesEntries(from: shown.next, in: process.ownLog) == true
     {
-      return [LogChanges.missOfConflict(.index(last), shown).harmless()]
+      refuteEnd([LogChanges.missOfConflict(.index(last), shown)], as: .harmless)
+    } else {
+      refuteEnd(logChanges.missesOfUnrequested(shown, after: last, removes: removes))
     }
-    return logChanges.missesOfUnrequested(shown, after: last, removes: removes)
+    return true
   }
 
   /// Rejects the end of the log that a line shows, and continues from that end.
-  private func refuteEnd(_ misses: [NearMiss]) {
-    logChanges.refuteChange(.logEnd(state.logEnd), misses, because: process.lastLines.role)
+  private func refuteEnd(_ misses: [Values], as gravity: Gravity = .ofRule) {
+    logChanges.refuteChange(.logEnd(state.logEnd), misses, as: gravity, because: process.lastLines.role)
     process.handling.pending = nil
     process.ownLog =
       state.lastHeldIndex.map { ShownLog(last: $0, term: state.lastLogTerm.value) } ?? ShownLog()

@@ -34,24 +34,24 @@ struct MembershipChanges: StepReader {
     lasting.campaigns[k].winningConfigurations = lasting.campaigns[k].winningConfigurations ?? []
   }
 
-  private func missOfLeap(from replaced: [ConfigurationID], to new: ConfigurationID) -> NearMiss? {
+  private func missOfLeap(from replaced: [ConfigurationID], to new: ConfigurationID) -> Values? {
     guard let latest = replaced.last, !replaced.contains(where: { symbols[$0].isOneStep(to: symbols[new]) })
     else { return nil }
-    return NearMiss(of: .changeIsOneStep, expected: .configuration(latest), found: .configuration(new))
+    return Values.breaks(.changeIsOneStep, expected: .configuration(latest), found: .configuration(new))
   }
 
-  private func missOfEarlyChange(after index: LogIndex) -> NearMiss {
-    NearMiss(
-      of: .changeWaitsForCommit, expected: .index(index),
+  private func missOfEarlyChange(after index: LogIndex) -> Values {
+    Values.breaks(
+      .changeWaitsForCommit, expected: .index(index),
       found: (knownCommits.atEvent ?? state.commitIndex.value ?? knownCommits.written).map { .index($0) })
   }
 
   /// Nil if the change goes through a joint configuration, which needs no commit in the leader's term.
   private func missOfOwnCommit(
     from old: [Configuration], to new: Configuration, in term: Term, found: Term? = nil
-  ) -> NearMiss? {
+  ) -> Values? {
     guard !new.isJoint, !old.contains(where: { $0.isJoint || $0.hasVoters(of: new) }) else { return nil }
-    return NearMiss(of: .changeNeedsOwnCommit, expected: .term(term), found: found.map { .term($0) })
+    return Values.breaks(.changeNeedsOwnCommit, expected: .term(term), found: found.map { .term($0) })
   }
 
   /// Compares a proposal with its server's state at that step.
@@ -63,25 +63,27 @@ struct MembershipChanges: StepReader {
     recorder.tested()
     let old = symbols[used]
     let new = symbols[report.configuration]
-    var misses = [
-      role == .leader ? missOfLeap(from: [used], to: report.configuration) : LeaderLog.missOfNonLeader(role)
-    ]
+    func refute(_ miss: Values?, as gravity: Gravity = .ofRule) {
+      recorder.refute(
+        .configurationIs(report.configuration), miss, as: gravity, because: process.lastLines.role,
+        knownCommits.line)
+    }
+    refute(
+      role == .leader ? missOfLeap(from: [used], to: report.configuration) : LeaderLog.missOfNonLeader(role))
     if role == .leader, let commit = knownCommits.atEvent {
       let open = configurations.logged.filter { $0.isCertain && $0.entry.index ?? .zero > commit }.map(
         \.entry)
       let ofVoters = open.last(where: \.changesVoters)
       if let index = (ofVoters ?? open.last)?.index {
-        misses.append(missOfEarlyChange(after: index).harmless(if: ofVoters == nil || old.hasVoters(of: new)))
+        refute(
+          missOfEarlyChange(after: index), as: Gravity(isHarmless: ofVoters == nil || old.hasVoters(of: new)))
       }
       if let committed = process.ownLog.position(at: commit)?.term,
         !RaftCondition.isOfCurrentTerm(entryTerm: committed, currentTerm: term)
       {
-        misses.append(missOfOwnCommit(from: [old], to: new, in: term, found: committed))
+        refute(missOfOwnCommit(from: [old], to: new, in: term, found: committed))
       }
     }
-    recorder.refute(
-      .configurationIs(report.configuration), misses.compactMap(\.self),
-      because: [process.lastLines.role, knownCommits.line])
   }
 
   /// Compares a proposal with the leader's previous one, in a trace whose lines need not show the whole state.
@@ -181,7 +183,7 @@ struct MembershipChanges: StepReader {
       changesVoters: !old.isEmpty && !old.contains { $0.hasVoters(of: new) })
     guard proposal.changesVoters else { return proposal }
     func require(
-      _ index: LogIndex, _ miss: NearMiss, because cause: Witness?,
+      _ index: LogIndex, _ miss: Values, because cause: Witness?,
       provided condition: PendingRefutation.Condition? = nil
     ) {
       let holders = campaign.holders(of: index)

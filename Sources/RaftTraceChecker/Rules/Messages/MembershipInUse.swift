@@ -35,9 +35,9 @@ struct MembershipInUse: StepReader {
     group.hasWrongConfiguration = true
   }
 
-  private func missOfUse(_ used: ConfigurationID, latest: ConfigurationID?) -> NearMiss {
-    NearMiss(
-      of: .configurationIsLatest, expected: latest.map { .configuration($0) }, found: .configuration(used))
+  private func missOfUse(_ used: ConfigurationID, latest: ConfigurationID?) -> Values {
+    Values.breaks(
+      .configurationIsLatest, expected: latest.map { .configuration($0) }, found: .configuration(used))
   }
 
   /// Takes in a request with entries that the server has accepted.

@@ -17,17 +17,17 @@ struct MessageTerms: StepReader {
     let answersStaleRequest =
       answered.count == 1 && process.lastLines.term.map { $0.position < answered[0].line.position } == true
     if term < own, isAcknowledgement || isGrant && !answersStaleRequest { return false }
-    let miss = Self.missOfTerm(term, own).harmless(if: isVoteRequest && term < own)
+    let miss = Self.missOfTerm(term, own)
     if isGrant {
       recorder.refute(sentStatement, miss, because: process.handling.receipt, process.lastLines.role)
     } else {
-      recorder.refuteSent(miss)
+      recorder.refuteSent(miss, as: Gravity(isHarmless: isVoteRequest && term < own))
     }
     return false
   }
 
-  static func missOfTerm(_ term: Term, _ own: Term) -> NearMiss {
-    NearMiss(of: .messageOfCurrentTerm, expected: .term(own), found: .term(term))
+  static func missOfTerm(_ term: Term, _ own: Term) -> Values {
+    Values.breaks(.messageOfCurrentTerm, expected: .term(own), found: .term(term))
   }
 
   /// Whether the message may come from a task that is left over from a term that the server has led.
@@ -62,8 +62,8 @@ struct MessageTerms: StepReader {
     recorder.tested()
     guard answered.allSatisfy({ $0.term < $0.entered?.term ?? .zero }) else { return }
     let restart = entered.isFromEarlierProcess ? lasting.recording.restart : nil
-    let miss = NearMiss(
-      of: .staleRequestIsRejected, expected: .term(entered.term), found: .term(request.term))
+    let miss = Values.breaks(
+      .staleRequestIsRejected, expected: .term(entered.term), found: .term(request.term))
     recorder.record(
       recorder.finding(sentStatement, miss, because: [entered.witness, restart, request.line.receipt]))
   }
@@ -80,7 +80,7 @@ struct MessageTerms: StepReader {
     else { return }
     recorder.tested()
     if !wasSent {
-      recorder.refute(.received(message), NearMiss(of: .messageWasSent, expected: .server(message.source)))
+      recorder.refute(.received(message), Values.breaks(.messageWasSent, expected: .server(message.source)))
     }
   }
 }

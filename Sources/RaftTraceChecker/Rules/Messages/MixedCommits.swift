@@ -92,7 +92,8 @@ struct MixedCommits {
       else { return nil }
       let indices = request.trusted.next...learned.commit
       var step = request.step
-      step.nearMisses[0].follower = route.follower
+      step.values = .breaks(
+        .requestOfOneTerm, expected: step.expected, found: step.found, follower: route.follower)
       step.causes.append(learned.request.receipt)
       let replaced = replacement.flatMap { indices.contains($0.index) ? $0.lines : nil }
       let harm = replaced ?? rival(of: learned, at: indices, in: route.group).map { [$0.request.receipt] }

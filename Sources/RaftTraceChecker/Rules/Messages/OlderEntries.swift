@@ -8,8 +8,8 @@ import SafetyRules
 struct OlderEntries: StepReader {
   let step: ReplayedStep
 
-  static func missOfEntryTerm(_ entryTerm: Term?, _ term: Term) -> NearMiss {
-    NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: entryTerm.map { .term($0) })
+  static func missOfEntryTerm(_ entryTerm: Term?, _ term: Term) -> Values {
+    Values.breaks(.commitNeedsCurrentTerm, expected: .term(term), found: entryTerm.map { .term($0) })
   }
 
   func noteTestOfEntryTerm() { recorder.tested(.commitNeedsCurrentTerm) }

@@ -41,7 +41,7 @@ package struct OutdatedTerms {
 
   /// A request that its sender may have built after the request's term.
   struct LateRequest {
-    let miss: NearMiss
+    let miss: Values
     /// The highest commit index that the sender announced during that term.
     let trusted: LogIndex
     /// False if the request may only have been delayed.
@@ -94,7 +94,7 @@ package struct OutdatedTerms {
   /// - Returns: the failed requirement; nil if the response may be correct.
   mutating func correct(
     response: inout Message, to requests: [OpenRequest], _ event: TraceEvent
-  ) -> NearMiss? {
+  ) -> Values? {
     guard let term = response.term.value, let first = requests.first, response.body.isConsent,
       requests.contains(where: { $0.term > term })
     else { return nil }
@@ -111,7 +111,7 @@ package struct OutdatedTerms {
     outdatedResponses.insert(route)
     response.term = requests.allSatisfy { $0.term == first.term } ? .known(first.term) : .unknown
     let lowest = requests.map(\.term).min() ?? first.term
-    return NearMiss(of: .responseOfRequestTerm, expected: .term(lowest), found: .term(term))
+    return Values.breaks(.responseOfRequestTerm, expected: .term(lowest), found: .term(term))
   }
 
   /// Removes the fields of a request that its sender may have read after the request's term.
@@ -149,8 +149,8 @@ package struct OutdatedTerms {
     mixedRequests[Origin(group: event.group, source: event.server, term: term)] = trusted
     message.body.removeState(after: term, includingCommit: hasLaterCommit)
     let coversLaterEntry = sender.latestEntry.term > term && commit >= sender.latestEntry.index
-    let miss = NearMiss(of: .requestOfOneTerm, expected: .term(current), found: .term(term))
-    return LateRequest(miss: miss.inDoubt(), trusted: trusted, isMixed: hasLaterEntry || coversLaterEntry)
+    let miss = Values.breaks(.requestOfOneTerm, expected: .term(current), found: .term(term))
+    return LateRequest(miss: miss, trusted: trusted, isMixed: hasLaterEntry || coversLaterEntry)
   }
 
   /// Removes the fields of a received message that its sender's lines have put in doubt.

@@ -31,17 +31,17 @@ struct Progress: StepReader {
     recorder.tested()
     let follower = progress.follower
     let earlier = lasting.campaigns[k].shownMatches[follower]?.index
-    var misses: [NearMiss] = []
+    var misses: [Values] = []
     // An unchanged matchIndex was already tested.
     if match != earlier {
       lasting.campaigns[k].shownMatches.update(follower, through: match, at: event)
       if let (rule, bound) = brokenBound(of: match, for: follower, earlier: earlier, k) {
-        misses.append(NearMiss(of: rule, expected: .index(bound), found: .index(match), follower: follower))
+        misses.append(Values.breaks(rule, expected: .index(bound), found: .index(match), follower: follower))
       }
     }
     if let next = progress.nextIndex.value, next <= match {
       misses.append(
-        NearMiss(of: .nextAboveMatch, expected: .index(match), found: .index(next), follower: follower))
+        Values.breaks(.nextAboveMatch, expected: .index(match), found: .index(next), follower: follower))
     }
     guard !misses.isEmpty else { return }
     var shown = Statement.leads(lasting.campaigns[k].term)
@@ -75,8 +75,8 @@ struct Progress: StepReader {
       let commit = request.leaderCommit.value, let follower = message.destination.value,
       let acknowledged = ledTerms.acknowledgement(of: follower, below: commit, k)
     else { return }
-    let miss = NearMiss(
-      of: .heartbeatCommitWithinMatch, expected: .index(acknowledged), found: .index(commit),
+    let miss = Values.breaks(
+      .heartbeatCommitWithinMatch, expected: .index(acknowledged), found: .index(commit),
       follower: follower)
     recorder.refute(
       sentStatement, miss, because: process.lastLines.role, acknowledgementLine(of: follower, k))

@@ -5,9 +5,9 @@ struct PromisedEntries: StepReader {
   let step: ReplayedStep
   private var knownPromises: KnownPromises { KnownPromises(step: step) }
 
-  func missOfLoss(_ promised: ReplayValue, _ found: ReplayValue?) -> NearMiss {
-    NearMiss(
-      of: isComplete && event.isStart ? .restartKeepsLog : .acknowledgedEntryIsKept, expected: promised,
+  func missOfLoss(_ promised: ReplayValue, _ found: ReplayValue?) -> Values {
+    Values.breaks(
+      isComplete && event.isStart ? .restartKeepsLog : .acknowledgedEntryIsKept, expected: promised,
       found: found)
   }
 
@@ -67,7 +67,7 @@ struct PromisedEntries: StepReader {
     let refutation = Finding(
       group: event.group,
       step: Witness(position: cut.position, server: event.server, statement: .truncated(from: cut.value)),
-      nearMisses: [missOfLoss(.index(held.index), .index(cut.value.previous))], causes: [held.witness])
+      values: missOfLoss(.index(held.index), .index(cut.value.previous)), causes: [held.witness])
     recorder.record(PendingRefutation(refutation: refutation).triggered(by: request.line.receipt))
     lasting.promises.forgetEntries()
   }

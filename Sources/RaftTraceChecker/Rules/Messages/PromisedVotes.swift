@@ -20,7 +20,7 @@ struct PromisedVotes: StepReader {
       } else if let asked = own.request,
         lasting.recording.restart.map({ $0.position < asked.position }) ?? true
       {
-        recorder.refute(sentStatement, miss.inDoubt(), because: asked)
+        recorder.refute(sentStatement, miss, as: .inDoubt, because: asked)
       }
     }
     GivenVotes(step: step).enterVote(OwnVote(candidate: candidate, term: term, isImplied: false))

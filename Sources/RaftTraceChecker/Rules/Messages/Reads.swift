@@ -97,7 +97,7 @@ struct Reads: StepReader {
         .clientAnswered(answer), missOfReadIndex(index, read), because: process.lastLines.role, call)
     }
     guard let applied = state.lastApplied.value, applied < index else { return }
-    let miss = NearMiss(of: .readWaitsForApply, expected: .index(index), found: .index(applied))
+    let miss = Values.breaks(.readWaitsForApply, expected: .index(index), found: .index(applied))
     recorder.refute(.clientAnswered(answer), miss, because: process.lastLines.role, call)
   }
 
@@ -111,22 +111,22 @@ struct Reads: StepReader {
     guard !backing.configurations.isEmpty else { return recorder.note(.unknownConfiguration) }
     recorder.tested()
     guard case .missed(let voters) = configurations.quorumCount(of: backing) else { return }
-    let miss = NearMiss(of: .readNeedsQuorum, voters: voters, agrees: backing.includes)
+    let miss = Values.lacksMajority(for: .readNeedsQuorum, among: voters, agrees: backing.includes)
     if isAtStep { return recorder.refute(shown, miss, because: process.lastLines.role, call) }
     var found = recorder.finding(shown, miss, because: [configurations.line, call])
     found.shortfall = configurations.shortfall(of: backing, k)
     recorder.record(found)
   }
 
-  private func missOfReadIndex(_ index: LogIndex, _ read: OpenRead) -> NearMiss? {
+  private func missOfReadIndex(_ index: LogIndex, _ read: OpenRead) -> Values? {
     if let commit = read.commitIndex, index < commit {
-      return NearMiss(of: .readIndexCoversCommit, expected: .index(commit), found: .index(index))
+      return Values.breaks(.readIndexCoversCommit, expected: .index(commit), found: .index(index))
     }
     guard let entry = process.ownLog.position(at: index),
       !RaftCondition.isOfCurrentTerm(entryTerm: entry.term, currentTerm: read.term)
     else { return nil }
-    return NearMiss(
-      of: .readNeedsOwnCommit, expected: .term(read.term),
+    return Values.breaks(
+      .readNeedsOwnCommit, expected: .term(read.term),
       found: index == .zero ? .index(index) : .position(entry))
   }
 }

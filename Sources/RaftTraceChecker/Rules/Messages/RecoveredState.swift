@@ -37,7 +37,8 @@ struct RecoveredState: StepReader {
       recorder.credit(.restartKeepsTerm)
       if now < had.value {
         recorder.violate(
-          .durableEntriesLost(event.server, had: had.value, now: now), had.commitWitness, event.startWitness)
+          .durableEntriesLost(event.server, had: had.value, now: now), by: had.commitWitness,
+          event.startWitness)
       }
     }
     let isRestart =
@@ -70,11 +71,11 @@ struct RecoveredState: StepReader {
     if event.isStart { recorder.credit(.restartKeepsTerm) }
     guard OneVote.judge(term: term, after: stored.value) == .contradicted else { return }
     let line = event.witness(ofTerm: term)
-    let fault = RuleFault.lowersTerm(from: stored.value, to: term, inRestart: true)
-    recorder.violate(.step(fault, by: event.server, in: term), stored.witness, line)
+    let fault = Values.lowersTerm(from: stored.value, to: term, inRestart: true)
+    recorder.violate(fault, in: term, by: stored.witness, line)
     // Only term 0 shows a wiped disk.
     if event.isStart, term == .zero {
-      recorder.violate(.durableTermLost(event.server, had: stored.value, now: term), stored.witness, line)
+      recorder.violate(.durableTermLost(event.server, had: stored.value, now: term), by: stored.witness, line)
     }
     lasting.promises.consent = nil
     guard lasting.recording.restart != nil, lasting.recording.showsEachPromise(dialect),
@@ -89,8 +90,8 @@ struct RecoveredState: StepReader {
     for vote in lasting.promises.votes where vote.term > term { lasting.promises[vote.term]?.isBroken = true }
   }
 
-  private func missOfRecovered(_ term: Term, _ stored: Term) -> NearMiss {
-    NearMiss(of: .restartKeepsTerm, expected: .term(stored), found: .term(term))
+  private func missOfRecovered(_ term: Term, _ stored: Term) -> Values {
+    Values.breaks(.restartKeepsTerm, expected: .term(stored), found: .term(term))
   }
 
   private func checkRecoveredVote(in term: Term) {
@@ -122,19 +123,25 @@ struct RecoveredState: StepReader {
     let refutation = Finding(
       group: event.group,
       step: Witness(position: line.position, server: event.server, statement: line.statement),
-      nearMisses: [missOfRecovered(recovered, term)], causes: causes)
+      values: missOfRecovered(recovered, term), causes: causes)
     return PendingRefutation(refutation: refutation)
   }
 
-  private func missOfRecovered(_ vote: ServerID?, _ given: ServerID?) -> NearMiss {
-    NearMiss(of: .restartKeepsVote, expected: .server(given), found: .server(vote))
+  private func missOfRecovered(_ vote: ServerID?, _ given: ServerID?) -> Values {
+    Values.breaks(.restartKeepsVote, expected: .server(given), found: .server(vote))
   }
 
   /// A server may crash after a step has stored its change and before any line shows it, but recovers nothing else.
   func checkAgainstLastStep() {
     Adoptions(step: step).withdrawAdoption()
     let cause = process.handling.causeIsFresh ? process.handling.cause?.value : nil
-    var misses: [NearMiss] = []
+    let lines =
+      storesAtOnce
+      ? [process.lastLines.vote, process.lastLines.log, process.lastLines.role]
+      : [lasting.promises.disk.floor?.witness]
+    func refute(_ miss: Values, as gravity: Gravity = .ofRule) {
+      recorder.refute(event.startWitness.statement, [miss], as: gravity, because: lines)
+    }
     // A message that has no line may have raised the term, obtained the vote, or brought entries.
     if storesAtOnce, process.previousStep.isUpToDate, showsEveryCause, let term = implied.term,
       let recovered = state.currentTerm.value
@@ -143,13 +150,13 @@ struct RecoveredState: StepReader {
       let isFromCause =
         cause.map { $0.body.bindsReceiver && $0.term.agrees(with: .known(recovered)) } ?? false
       if recovered > term.next, kinds.showsRoles, !isFromCause {
-        misses.append(missOfRecovered(recovered, term).harmless(if: state.role != .known(.leader)))
+        refute(missOfRecovered(recovered, term), as: Gravity(isHarmless: state.role != .known(.leader)))
       }
       if recovered == term, kinds.showsVotes, implied.vote == .known(nil),
         case .known(let vote?) = state.votedFor,
         cause?.body.type != .requestVoteRequest || cause?.source != vote
       {
-        misses.append(missOfRecovered(vote, nil))
+        refute(missOfRecovered(vote, nil))
       }
     }
     let stored = storesAtOnce ? process.ownLog.last : lasting.promises.disk.floor?.index
@@ -158,14 +165,9 @@ struct RecoveredState: StepReader {
       recorder.tested()
       let differs = recovered < stored || recovered > stored && storesAtOnce && showsEveryCause
       if differs, !mayHaveStored(through: recovered) {
-        misses.append(PromisedEntries(step: step).missOfLoss(.index(stored), .index(recovered)))
+        refute(PromisedEntries(step: step).missOfLoss(.index(stored), .index(recovered)))
       }
     }
-    let lines =
-      storesAtOnce
-      ? [process.lastLines.vote, process.lastLines.log, process.lastLines.role]
-      : [lasting.promises.disk.floor?.witness]
-    recorder.refute(event.startWitness.statement, misses, because: lines)
   }
 
   /// Whether no later leader can have replaced the log's last entry before the restart.

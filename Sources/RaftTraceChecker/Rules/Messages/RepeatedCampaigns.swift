@@ -46,16 +46,16 @@ struct RepeatedCampaigns {
       guard let restart = own[i].restart else { return }
       guard log >= own[i].log else {
         var line = own[i].line
-        line.nearMisses[0].expected = .position(log)
+        line.values = .breaks(.requestShowsOwnLog, expected: .position(log), found: line.found)
         line.causes = [restart, event.witness(.sent(message))]
         own[i].overstatement = line
         return
       }
       own.remove(at: i)
     }
-    var miss = NearMiss(of: .requestShowsOwnLog, found: .position(log)).inDoubt()
-    miss.dialectParameter = nil
-    own.append(Request(term: term, log: log, line: Finding(of: event, .sent(message), [miss], causes: [])))
+    let line = Finding(
+      of: event, .sent(message), .breaks(.requestShowsOwnLog, found: .position(log)), causes: [])
+    own.append(Request(term: term, log: log, line: line.weighed(as: .inDoubt)))
   }
 
   private mutating func keep(_ own: [Request], in slot: Int) {

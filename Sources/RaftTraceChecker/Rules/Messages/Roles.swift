@@ -70,7 +70,7 @@ struct Roles: StepReader {
       line.statement == .becameCandidate(term)
     else { return }
     let miss = Candidacies.missOfCampaign(from: term, in: term)
-    let finding = Finding(group: event.group, step: line, nearMisses: [miss], causes: [])
+    let finding = Finding(group: event.group, step: line, values: miss, causes: [])
     recorder.record(PendingRefutation(refutation: finding, isDirect: true))
     implied.assume(.candidate)
     candidacies.beginElection(term)
@@ -128,7 +128,7 @@ struct Roles: StepReader {
         leadsAgain = term.isKnownAbove(led)
       }
       if leadsAgain || role.isOutsideElection {
-        let miss = NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(role.value))
+        let miss = Values.breaks(.leaderWasCandidate, expected: .role(.candidate), found: .role(role.value))
         missingSteps.reject(
           shown, miss, lacking: missingCampaign(in: term), because: [process.lastLines.role])
       }
@@ -156,7 +156,7 @@ struct Roles: StepReader {
     // A server that voted for itself has campaigned in this term, and may send the request late.
     let mayBeLate = implied.isExact && implied.vote == .known(event.server)
     guard role.isOutsideElection, !mayBeLate else { return }
-    let miss = NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(role.value))
+    let miss = Values.breaks(.senderIsCandidate, expected: .role(.candidate), found: .role(role.value))
     missingSteps.reject(
       sentStatement, miss, lacking: missingCampaign(in: message.term.value), because: [process.lastLines.role]
     )
@@ -188,7 +188,7 @@ struct Roles: StepReader {
 
   /// A candidate that hears of the term's leader becomes a follower.
   private func refuseCandidate(_ shown: Statement, in term: Term) {
-    let miss = NearMiss(of: .candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate))
+    let miss = Values.breaks(.candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate))
     missingSteps.reject(
       shown, miss, lacking: MissingStep(.becomeFollower, term: term),
       because: [process.lastLines.role, process.handling.receipt])
@@ -214,8 +214,8 @@ struct Roles: StepReader {
   }
 
   private func refuseNonLeader(_ shown: Statement, in term: Term?, because cause: Witness?) {
-    let miss = NearMiss(
-      of: .senderIsLeader, expected: .role(.leader), found: implied.lastRole.map { .role($0.value) })
+    let miss = Values.breaks(
+      .senderIsLeader, expected: .role(.leader), found: implied.lastRole.map { .role($0.value) })
     missingSteps.reject(shown, miss, lacking: MissingStep(.becomeLeader, term: term), because: [cause])
   }
 
@@ -231,8 +231,8 @@ struct Roles: StepReader {
     let wasAsked =
       campaign == nil && last?.body.type == .installSnapshotResponse && last?.term == message.term
     guard campaign?.leads == nil, lasting.following.term == term || wasAsked else { return false }
-    let miss = NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(.follower))
-    recorder.refute(sentStatement, isCommitted(index, by: term) ? miss.harmless() : miss.inDoubt())
+    let miss = Values.breaks(.senderIsLeader, expected: .role(.leader), found: .role(.follower))
+    recorder.refute(sentStatement, miss, as: isCommitted(index, by: term) ? .harmless : .inDoubt)
     return true
   }
 

@@ -76,16 +76,16 @@ struct SkippedCommands: StepReader {
   private func withdrawSkip(of index: LogIndex) {
     shared.appliedCommands.skips[AppliedCommands.place(of: index)] = nil
     recorder.withdrawFindings {
-      $0.refutation.rule == .commandIsApplied && $0.refutation.nearMisses[0].expected == .index(index)
+      $0.refutation.rule == .commandIsApplied && $0.refutation.expected == .index(index)
     }
   }
 
   private func report(_ skip: AppliedCommands.Skip, appliedAt peer: Witness) {
     let line = skip.after.witness
     guard peer.server != line.server else { return }
-    let miss = NearMiss(of: .commandIsApplied, expected: .index(skip.index), found: .index(skip.after.index))
+    let miss = Values.breaks(.commandIsApplied, expected: .index(skip.index), found: .index(skip.after.index))
     let refutation = Finding(
-      group: event.group, step: line, nearMisses: [miss], causes: [peer, skip.before])
+      group: event.group, step: line, values: miss, causes: [peer, skip.before])
     recorder.record(PendingRefutation(refutation: refutation).provided(skip.doubt.map { .inDoubt($0) }))
   }
 }

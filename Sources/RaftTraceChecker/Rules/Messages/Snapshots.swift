@@ -57,13 +57,13 @@ struct Snapshots: StepReader {
     guard kinds.showsLogs || event.message != nil, let term = snapshot.lastIncludedTerm.value,
       process.ownLog.contains(term, at: index) == false
     else { return }
-    let miss = NearMiss(
-      of: .snapshotIsOwn, expected: process.ownLog.knownTerm(at: index).map { .term($0) }, found: .term(term))
+    let miss = Values.breaks(
+      .snapshotIsOwn, expected: process.ownLog.knownTerm(at: index).map { .term($0) }, found: .term(term))
     recorder.refute(shown, miss, because: process.lastLines.log)
   }
 
-  private func missOfUncommitted(_ index: LogIndex, _ commit: LogIndex) -> NearMiss {
-    NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))
+  private func missOfUncommitted(_ index: LogIndex, _ commit: LogIndex) -> Values {
+    Values.breaks(.snapshotIsCommitted, expected: .index(commit), found: .index(index))
   }
 
   /// The snapshot in a state covers only entries that the server can know to be committed.
@@ -91,7 +91,7 @@ struct Snapshots: StepReader {
       && !lasting.recording.mayHaveUnseenRequest
     if showsRequest, implied.term != nil, sent != index {
       recorder.refute(
-        shown, NearMiss(of: .installIsExplained, expected: sent.map { .index($0) }, found: .index(index)),
+        shown, Values.breaks(.installIsExplained, expected: sent.map { .index($0) }, found: .index(index)),
         because: process.handling.receipt)
     } else if index < floor {
       recorder.refute(
@@ -118,12 +118,12 @@ struct Snapshots: StepReader {
   }
 
   /// The failed requirement if a log that agrees with a snapshot loses the entries after it.
-  func missOfDiscarding(through last: LogIndex, for snapshot: Snapshot) -> NearMiss? {
+  func missOfDiscarding(through last: LogIndex, for snapshot: Snapshot) -> Values? {
     let index = snapshot.lastIncludedIndex
     guard index < last, process.ownLog.contains(snapshot.lastIncludedTerm.value, at: index) == true else {
       return nil
     }
-    return NearMiss(of: .installKeepsWhatFollows, expected: .index(last), found: .index(index))
+    return Values.breaks(.installKeepsWhatFollows, expected: .index(last), found: .index(index))
   }
 
   /// The leader's snapshot, if a log ends with it but shows another term.
@@ -140,7 +140,7 @@ struct Snapshots: StepReader {
 
   func refuseSnapshotTerm(_ last: LogPosition, _ shown: Statement) {
     guard let snapshot = lasting.logHistory.sentSnapshot.take() else { return }
-    let miss = NearMiss(of: .installKeepsTerm, expected: .position(snapshot.last), found: .position(last))
+    let miss = Values.breaks(.installKeepsTerm, expected: .position(snapshot.last), found: .position(last))
     recorder.record(recorder.finding(shown, miss).triggered(by: snapshot.witness))
   }
 }

@@ -22,8 +22,7 @@ struct Terms: StepReader {
       recorder.credit(.termDoesNotFall)
       if OneVote.judge(term: shown, after: earlier) == .contradicted {
         recorder.violate(
-          .step(.lowersTerm(from: earlier, to: shown, inRestart: false), by: event.server, in: shown),
-          carried.after.termWitness,
+          .lowersTerm(from: earlier, to: shown, inRestart: false), in: shown, by: carried.after.termWitness,
           event.witness(.inTerm(shown)))
       }
     }
@@ -45,7 +44,7 @@ struct Terms: StepReader {
     if shown == last.value { return confirm(last) }
     if shown > last.value, implied.term != nil { return rise(from: last.value, to: shown) }
     if OneVote.judge(term: shown, after: last.value) == .contradicted {
-      let miss = NearMiss(of: .termDoesNotFall, expected: .term(last.value), found: .term(shown))
+      let miss = Values.breaks(.termDoesNotFall, expected: .term(last.value), found: .term(shown))
       MissingSteps(step: step).reject(
         .inTerm(shown), miss, lacking: MissingStep(.restart), because: [process.lastLines.term])
     }
@@ -86,7 +85,7 @@ struct Terms: StepReader {
 
   private func rise(from term: Term, to shown: Term) {
     if let role = implied.role, keeps(role, in: shown) {
-      let miss = NearMiss(of: .higherTermIsAdopted, expected: .role(.follower), found: .role(role))
+      let miss = Values.breaks(.higherTermIsAdopted, expected: .role(.follower), found: .role(role))
       recorder.refute(
         .roleIs(role, .known(shown)), miss, because: process.lastLines.role, process.handling.receipt)
     } else if Candidacies(step: step).showsCampaign {
@@ -111,34 +110,39 @@ struct Terms: StepReader {
   private func checkRiseIsExplained(from term: Term, to shown: Term) {
     let isPassive = event.shownRole?.isPassive == true
     let cause = process.handling.cause?.value
-    var miss = NearMiss(of: .termIsExplained, expected: .term(cause?.term.value ?? term), found: .term(shown))
+    let miss = Values.breaks(
+      .termIsExplained, expected: .term(cause?.term.value ?? term), found: .term(shown))
     let isStepDown = event.isRoleChange && isAfter && isPassive
     if implied.loggedTerm != nil, !isStepDown { return rejectUnloggedRise(to: shown, miss) }
 
     guard showsEveryCause, kinds.showsRoles, isPassive, !process.handling.mayFollowUnseenCause else { return }
     // A model may adopt the term of a message that it receives only later.
     if has(.handlesInSteps), dialect.isOrdered { return }
+    var divergence: Divergence?
     if let cause {
       guard let causeTerm = cause.term.value else { return }
       if causeTerm == shown, cause.body.bindsReceiver { return }
       if cause.body.type == .preVoteRequest, causeTerm == shown || causeTerm == shown.next {
         if has(.preVoteRaisesTerm) { return }
-        miss.dialectParameter = Divergence.preVoteRaisesTerm.rawValue
+        divergence = .preVoteRaisesTerm
       }
     }
-    recorder.refute(
-      .inTerm(shown), miss.harmless(), because: process.lastLines.role, process.handling.receipt)
+    var found = recorder.directFinding(
+      .inTerm(shown), miss, as: .harmless, because: [process.lastLines.role, process.handling.receipt])
+    if let divergence { found.dialectParameter = divergence.rawValue }
+    recorder.record(found)
   }
 
   /// Reports the missing line of a campaign or a change of term, which is harmless for a follower.
-  private func rejectUnloggedRise(to shown: Term, _ miss: NearMiss) {
+  private func rejectUnloggedRise(to shown: Term, _ miss: Values) {
     let requestsVotes = !event.isReceipt && event.message?.body.type == .requestVoteRequest
     let campaigned = event.shownRole?.isActive == true || requestsVotes
     let keepsRole = implied.lastRole.map { $0.value.isActive && $0.rulesOut(.becomeFollower) } ?? false
     let isFollower = !campaigned && !keepsRole
     let missing = MissingStep(campaigned ? .becomeCandidate : .termChange, term: shown)
     MissingSteps(step: step).reject(
-      .inTerm(shown), miss.harmless(if: isFollower), lacking: missing, because: [process.lastLines.term])
+      .inTerm(shown), miss, as: Gravity(isHarmless: isFollower), lacking: missing,
+      because: [process.lastLines.term])
   }
 
   // MARK: - A term that is not adopted
@@ -146,11 +150,12 @@ struct Terms: StepReader {
   /// The server shows a lower term than a message that it received.
   private func refuteKeptTerm(_ shown: Term, despite adoption: Adoption) {
     let ignored = shown == adoption.earlier.term ? adoption.ignorable : nil
-    var miss = NearMiss(of: .higherTermIsAdopted, expected: .term(adoption.term), found: .term(shown))
-    if ignored?.isKnownDivergence != true { miss.dialectParameter = nil }
-    recorder.refute(
-      .inTerm(shown), miss.harmless(if: ignored != nil), because: ignored?.message ?? process.handling.receipt
-    )
+    let miss = Values.breaks(.higherTermIsAdopted, expected: .term(adoption.term), found: .term(shown))
+    var found = recorder.directFinding(
+      .inTerm(shown), miss, as: Gravity(isHarmless: ignored != nil),
+      because: [ignored?.message ?? process.handling.receipt])
+    if ignored?.isKnownDivergence != true { found.dialectParameter = nil }
+    recorder.record(found)
     transitions.enter(shown)
     implied.restoreVote(of: adoption.earlier)
     process.lastLines.vote = adoption.voteLine
@@ -169,7 +174,7 @@ struct Terms: StepReader {
     let isOfLaterLeader = last.term > term && last.term <= lasting.following.term
     guard isOfLaterLeader, hasHeardSinceStart, !lasting.following.hasKeptTerm else { return }
     lasting.following.hasKeptTerm = true
-    let miss = NearMiss(of: .higherTermIsAdopted, expected: .term(last.term), found: .term(term))
+    let miss = Values.breaks(.higherTermIsAdopted, expected: .term(last.term), found: .term(term))
     recorder.record(
       recorder.finding(.inTerm(term), miss).triggered(by: process.inputs.source(of: lasting.following.term)))
   }
@@ -177,7 +182,7 @@ struct Terms: StepReader {
   /// Tests a consent that carries a lower term than its request.
   ///
   /// A handler that fills in its response early writes the term that the server had when the request arrived, and no lower one.
-  func checkTerm(ofResponse response: Message, otherwise deviation: NearMiss) {
+  func checkTerm(ofResponse response: Message, otherwise deviation: Values) {
     guard let term = response.term.value else { return }
     let lowersTerm = answered.allSatisfy {
       OneVote.judge(term: term, after: $0.entered?.term ?? .zero) == .contradicted
@@ -186,19 +191,20 @@ struct Terms: StepReader {
     let request = answered.last?.line.receipt
     // The term may be unset, or a restart may have lost it.
     guard let entered, term > .zero, lasting.recording.hasEveryMessage, !entered.isFromEarlierProcess else {
-      let miss = entered == nil ? deviation : deviation.inDoubt()
-      return recorder.record(recorder.finding(sentStatement, miss, because: [entered?.witness, request]))
+      let gravity: Gravity = entered == nil ? .ofRule : .inDoubt
+      return recorder.record(
+        recorder.finding(sentStatement, deviation, as: gravity, because: [entered?.witness, request]))
     }
     // Each further response in that state would repeat the finding.
     guard lasting.refutedTerm != entered.term else { return }
     lasting.refutedTerm = entered.term
     let rule: Rule = entered.isShown ? .termDoesNotFall : .higherTermIsAdopted
     recorder.tested(rule)
-    let miss = NearMiss(of: rule, expected: .term(entered.term), found: .term(term))
+    let miss = Values.breaks(rule, expected: .term(entered.term), found: .term(term))
     let found = recorder.finding(sentStatement, miss, because: [entered.witness]).triggered(by: request)
     guard entered.isShown else { return recorder.record(found) }
-    let fault = RuleFault.lowersTerm(from: entered.term, to: term, inRestart: false)
-    recorder.record(found.violating(.step(fault, by: event.server, in: term)))
+    let fault = Values.lowersTerm(from: entered.term, to: term, inRestart: false)
+    recorder.record(found.violating(fault, in: term))
   }
 }
 

@@ -15,7 +15,7 @@ struct VoteRequests: StepReader {
     let claimed = request.lastLog.value
     let own = hasOwnTerm ? process.ownLog.lastEntry : nil
     if let claimed, let own, claimed > own || claimed < own && !has(.comparesCommittableLogs) {
-      recorder.refuteSent(missOfClaim(claimed, holding: own).harmless(if: claimed < own))
+      recorder.refuteSent(missOfClaim(claimed, holding: own), as: Gravity(isHarmless: claimed < own))
     }
     guard lasting.recording.hasEveryMessage, let term = message.term.value,
       let k = lasting.campaigns.findOrAdd(term),
@@ -48,8 +48,8 @@ struct VoteRequests: StepReader {
     }
   }
 
-  private func missOfClaim(_ claimed: LogPosition, holding own: LogPosition?) -> NearMiss {
-    NearMiss(of: .requestShowsOwnLog, expected: own.map { .position($0) }, found: .position(claimed))
+  private func missOfClaim(_ claimed: LogPosition, holding own: LogPosition?) -> Values {
+    Values.breaks(.requestShowsOwnLog, expected: own.map { .position($0) }, found: .position(claimed))
   }
 
   /// A request claims no entry that no message brought, and no less than the candidate has acknowledged.
@@ -83,7 +83,7 @@ struct VoteRequests: StepReader {
     _ claimed: LogPosition, holding own: LogPosition, because cause: Witness, in term: Term
   ) {
     let miss = missOfClaim(claimed, holding: own)
-    recorder.refute(sentStatement, miss.inDoubt(), because: cause)
+    recorder.refute(sentStatement, miss, as: .inDoubt, because: cause)
     if !lasting.recording.showsEachState {
       shared.understated[event.server] = Understatement(
         term: term, request: recorder.finding(sentStatement, miss, because: [cause]).refutation)

@@ -3,7 +3,7 @@ extension Finding {
   init(_ stall: Stall, citing lines: [SeenLine]) {
     var cited: Set<SourcePosition> = []
     let witnesses = lines.filter { cited.insert($0.position).inserted }.map(\.witness)
-    self.init(property: nil, group: lines[0].group, clash: .stall(stall), witnesses: witnesses)
+    self.init(property: nil, group: lines[0].group, values: .stall(stall), witnesses: witnesses)
   }
 
   /// Takes the count, the duration and the lines from a streak.
@@ -18,10 +18,10 @@ extension Finding {
   /// The values of a finding of the rules of progress; any other finding traps.
   package var stall: Stall {
     get {
-      guard case .stall(let stall) = clash else { preconditionFailure("the finding is not about a stall") }
+      guard case .stall(let stall) = values else { preconditionFailure("the finding is not about a stall") }
       return stall
     }
-    set { clash = .stall(newValue) }
+    set { values = .stall(newValue) }
   }
 }
 

@@ -103,7 +103,7 @@ struct CommitJudge {
 
     let shown = judge.record.witness(.committed(index, entryTerm: entry.term), at: step.place)
     let lines = [bound.line(), judge.record.roleWitness(at: office.election)]
-    let fault = RuleFault.commitsOldTerm(entry, isOnEveryVoter: CopyCount(step: step).isOnEveryVoter(entry))
+    let fault = Values.commitsOldTerm(entry, isOnEveryVoter: CopyCount(step: step).isOnEveryVoter(entry))
     return step.wrong(fault, shown, because: lines, indices: indices)
   }
 
@@ -217,15 +217,15 @@ struct CommitJudge {
     if let copy = late.first, isQuorum(with: helpers) {
       // A line of an append may be written after the term has changed.
       guard judge.excludes(.recordsAfterTermChange) else { return .unknown }
-      let fault = RuleFault.countsLaterTerm(index, helper: helpers[0], helperTerm: judge.record[copy].term)
+      let fault = Values.countsLaterTerm(index, helper: helpers[0], helperTerm: judge.record[copy].term)
       return step.wrong(fault, shown, because: lines + [judge.record.logWitness(at: copy)], indices: indices)
     }
     let known = holders.filter { copies.copy(of: entry, at: $0).copy != .unknown }
-    let tally = RuleFault.Tally(supporters: holders, shown: known, voterCount: voterCount)
+    let tally = Values.Tally(supporters: holders, shown: known, voterCount: voterCount)
     let stale = others.filter { copies.keepsOtherEntry(than: entry, $0) }
     let staleHolders = isQuorum(with: stale) ? stale : []
     return step.wrong(.fewCopies(index, tally), shown, because: lines, indices: indices) {
-      $0.staleHolders = staleHolders
+      $0.circumstances.staleHolders = staleHolders
     }
   }
 }

@@ -7,23 +7,23 @@ import SafetyRules
 struct EarlySteps {
   /// A step with the states of other servers that show its support after it.
   private struct Episode {
-    let step: FaultyStep
+    let step: Finding
     /// In the order of their lines.
     let supports: [TermRecord.Place]
   }
 
   private let record: TermRecord
-  private let steps: [FaultyStep]
+  private let steps: [Finding]
 
-  init(among suspected: [FaultyStep], in record: TermRecord) {
+  init(among suspected: [Finding], in record: TermRecord) {
     self.record = record
-    steps = suspected.filter { $0.restsOnAbsence && $0.needs.contains(.order) && $0.fault.awaitsSupport }
+    steps = suspected.filter { $0.restsOnAbsence && $0.premises.contains(.order) && $0.values.awaitsSupport }
       .sorted { $0.step.position < $1.step.position }
   }
 
   /// The first step that late output is unlikely to explain.
-  var exception: FaultyStep? {
-    let isOneKind = Set(steps.map(\.fault.rule)).count == 1
+  var exception: Finding? {
+    let isOneKind = Set(steps.map(\.values.rule)).count == 1
     guard isOneKind, record.habits.isRuledOut(.printsLate) else { return nil }
     let episodes = steps.map { Episode(step: $0, supports: supports(after: $0)) }.filter {
       !$0.supports.isEmpty
@@ -35,7 +35,7 @@ struct EarlySteps {
 
   private func isUnexplained(_ episode: Episode) -> Bool {
     let line = episode.step.step.position
-    return !episode.step.needs.contains(.promptness)
+    return !episode.step.premises.contains(.promptness)
       && !episode.supports.contains { mayLag($0, behind: line) || mayBeBuffered($0, since: line) }
   }
 
@@ -65,9 +65,9 @@ struct EarlySteps {
     return supported < taken
   }
 
-  private func supports(after step: FaultyStep) -> [TermRecord.Place] {
+  private func supports(after step: Finding) -> [TermRecord.Place] {
     let places = record.servers.compactMap { server -> TermRecord.Place? in
-      switch step.fault {
+      switch step.values {
       case .fewCopies(let index, _): record.copy(of: LogPosition(term: step.term, index: index), at: server)
       case .fewVotes: record.vote(of: server, for: step.step.server, in: step.term)
       default: nil
@@ -79,7 +79,7 @@ struct EarlySteps {
   }
 }
 
-extension RuleFault {
+extension Values {
   fileprivate var awaitsSupport: Bool {
     switch self {
     case .fewVotes, .fewCopies, .commitsAhead: true

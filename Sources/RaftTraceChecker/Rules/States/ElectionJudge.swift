@@ -61,7 +61,7 @@ struct ElectionJudge {
     guard let short = step.voters?.shortfall(ballots.mayHaveVoted) else { return nil }
     let supporters = short.voters.filter(ballots.mayHaveVoted)
     let known = supporters.filter { ballots.ballot(of: $0).isGiven == true }
-    var tally = RuleFault.Tally(supporters: supporters, shown: known, voterCount: short.count)
+    var tally = Values.Tally(supporters: supporters, shown: known, voterCount: short.count)
     let clearings = short.voters.filter { !supporters.contains($0) }.compactMap(clearedVote)
     let forgetful = clearings.map(judge.record.server)
     let wouldHaveQuorum = step.voters?.shortfall((supporters + forgetful).contains) == nil

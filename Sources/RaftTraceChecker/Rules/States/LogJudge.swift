@@ -87,7 +87,7 @@ struct LogJudge {
       let start = judge.record.startWitness(at: restart)
       let lines = [origin, reliance, restart == step.place ? nil : shown]
       return step.wrong(.forgetsEntry(removed), start, because: lines, indices: indices) {
-        $0.losesOwnCommit = losesOwnCommit
+        $0.circumstances.losesOwnCommit = losesOwnCommit
       }
     }
     // Only an acknowledgement says that the server ever had the entry.
@@ -99,7 +99,7 @@ struct LogJudge {
       // The order of the lines need not be declared for them to make one reading unlikely.
       let ordered = RecordedStep(at: step.place, by: judge.assuming(.order))
       let earlierStepDown = stepDown.flatMap { ordered?.precedes($0) == false ? $0 : nil }
-      let fault = RuleFault.followsEarlierLeader(
+      let fault = Values.followsEarlierLeader(
         removed, leader: former.server, led: former.term, mayHaveSentLater: earlierStepDown != nil)
       let arrival = judge.record.places(of: step.server, in: step.before.term).first.map {
         judge.record.witness(.inTerm(step.before.term), at: $0)
@@ -109,11 +109,11 @@ struct LogJudge {
       return step.wrong(fault, shown, because: lines, indices: indices)
     }
     let office = offices.last { $0?.server != step.server } ?? nil
-    let fault = RuleFault.removesEntry(removed, leader: office?.server)
+    let fault = Values.removesEntry(removed, leader: office?.server)
     let lines = [origin, reliance] + lines(of: office, at: removed.index)
     return step.wrong(fault, shown, because: lines, indices: indices) { faulty in
-      faulty.losesOwnCommit = losesOwnCommit
-      faulty.seemsRestarted = step.seemsRestarted
+      faulty.circumstances.losesOwnCommit = losesOwnCommit
+      faulty.circumstances.seemsRestarted = step.seemsRestarted
     }
   }
 
@@ -223,7 +223,7 @@ struct LogJudge {
     let arrival = judge.record.places(of: step.server, in: step.after.term).first
     let lines = lines(of: office, at: entry.index) + [arrival.map(judge.record.voteWitness)]
     let shown = judge.record.logWitness(at: step.place)
-    let fault = RuleFault.storesForeignEntry(entry, leader: office?.server)
+    let fault = Values.storesForeignEntry(entry, leader: office?.server)
     return step.wrong(fault, shown, because: lines, indices: indices)
   }
 
@@ -257,7 +257,7 @@ struct LogJudge {
       return nil
     }
     let conflict = log.firstEntry { leader.holds($0) == false } ?? own
-    let fault = RuleFault.keepsConflict(own, leadersTerm: leader.log.term(at: own.index))
+    let fault = Values.keepsConflict(own, leadersTerm: leader.log.term(at: own.index))
     let shown = judge.record.logWitness(at: step.place)
     let lines = [judge.record.originOfLog(at: step.previous)] + lines(of: office, at: own.index)
     return step.wrong(fault, shown, because: lines, indices: min(conflict.index, own.index)...new.reach)
@@ -276,7 +276,7 @@ struct LogJudge {
     let isProven = storesLate ? judge.excludes(.recordsAfterTermChange) : judge.assumes(.inference)
     guard isProven else { return .unknown }
 
-    let fault = RuleFault.acceptsAfterVote(
+    let fault = Values.acceptsAfterVote(
       promise.index, requestTerm: promise.term, isInterrupted: isInterrupted)
     let shown = judge.record.logWitness(at: step.place)
     let lines = [request, judge.record.voteWitness(at: vote)]

@@ -48,7 +48,7 @@ struct PromiseJudge {
 
     let earlier = step.past.drop { judge.record[$0].isRestart }
     let origin = earlier.prefix { judge.record[$0].commitIndex == before.commitIndex }.last
-    let fault = RuleFault.lowersCommit(from: before.commitIndex, to: step.after.commitIndex)
+    let fault = Values.lowersCommit(from: before.commitIndex, to: step.after.commitIndex)
     let shown = judge.record.witness(.commitIs(step.after.commitIndex), at: step.place)
     return step.wrong(fault, shown, because: [origin.map(judge.record.commitWitness)])
   }
@@ -77,7 +77,7 @@ struct PromiseJudge {
     let inTerm = step.past.prefix { judge.record[$0].term == step.before.term }
     let earlier = inTerm.last { judge.record[$0].votedFor != nil } ?? inTerm.last
     let shown = judge.record.witness(.inTerm(step.after.term), at: step.place)
-    let fault = RuleFault.lowersTerm(from: step.before.term, to: step.after.term, inRestart: restart != nil)
+    let fault = Values.lowersTerm(from: step.before.term, to: step.after.term, inRestart: restart != nil)
     let marked = restart.map(judge.record.startWitness) ?? shown
     let lines = [earlier.map(judge.record.voteWitness), restart == step.place ? nil : shown]
     let isNeverSaved = judge.relies(onAbsenceOf: .losesUnsentTerm) && step.isInTime
@@ -145,8 +145,8 @@ struct PromiseJudge {
       .forgetsVote(given, inRestart: false), lines[1], because: lines + [next.map(judge.record.voteWitness)]
     ) { faulty in
       faulty.bearsOnVerdict = isShown
-      faulty.seemsRestarted = step.seemsRestarted
-      faulty.laterVote = next.flatMap { judge.record[$0].votedFor }
+      faulty.circumstances.seemsRestarted = step.seemsRestarted
+      faulty.circumstances.laterVote = next.flatMap { judge.record[$0].votedFor }
     }
   }
 

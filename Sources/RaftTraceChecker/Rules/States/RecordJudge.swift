@@ -24,11 +24,11 @@ struct RecordJudge: Sendable {
     case supported
     /// The lines do not record what the rule needs.
     case unknown
-    case wrong(FaultyStep)
+    case wrong(Finding)
 
     init(_ support: Support) { self = support == .supported ? .supported : .unknown }
 
-    var faulty: FaultyStep? { if case .wrong(let step) = self { step } else { nil } }
+    var faulty: Finding? { if case .wrong(let step) = self { step } else { nil } }
   }
 
   /// How many states or leaders around a step are searched.
@@ -102,7 +102,7 @@ struct RecordJudge: Sendable {
   /// The step as the fewest assumptions show it to be wrong.
   ///
   /// - Parameter candidates: the assumptions to do without, the least wanted first.
-  func narrowing(_ found: FaultyStep, _ aspect: Aspect, dropping candidates: [Needs]) -> FaultyStep {
+  func narrowing(_ found: Finding, _ aspect: Aspect, dropping candidates: [Needs]) -> Finding {
     let declared = record.declaredAssumptions
     var needed = assumptions
     var step = found
@@ -114,19 +114,19 @@ struct RecordJudge: Sendable {
       needed = fewer
       if needed.isSubset(of: declared) { step = same }
     }
-    step.needs = needed.subtracting(declared)
-    step.answers = assuming(needed).answers(behind: step, aspect)
+    step.premises = needed.subtracting(declared)
+    step.circumstances.answers = assuming(needed).answers(behind: step, aspect)
     return step
   }
 
   /// The step as this judge finds it, if it is as wrong.
-  func confirming(_ found: FaultyStep, _ aspect: Aspect) -> FaultyStep? {
-    let same = outcome(of: aspect, at: found.place)?.faulty
+  func confirming(_ found: Finding, _ aspect: Aspect) -> Finding? {
+    let same = found.place.flatMap { outcome(of: aspect, at: $0)?.faulty }
     return found.bearsOnVerdict && same?.bearsOnVerdict == false ? nil : same
   }
 
   /// The habits that would explain a step, with the lines that rule them out.
-  private func answers(behind found: FaultyStep, _ aspect: Aspect) -> [FaultyStep.Answer] {
+  private func answers(behind found: Finding, _ aspect: Aspect) -> [Circumstances.Answer] {
     Habit.allCases.compactMap { habit in
       guard relies(onAbsenceOf: habit), case .ruledOut(let line, let occasions) = habits[habit] else {
         return nil
@@ -134,7 +134,7 @@ struct RecordJudge: Sendable {
       var doubting = self
       doubting.habits = habits.reopening(habit)
       let isNeeded = doubting.confirming(found, aspect) == nil
-      return isNeeded ? FaultyStep.Answer(habit: habit, line: line, occasions: occasions) : nil
+      return isNeeded ? Circumstances.Answer(habit: habit, line: line, occasions: occasions) : nil
     }
   }
 

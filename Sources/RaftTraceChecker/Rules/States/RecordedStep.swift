@@ -229,15 +229,16 @@ struct RecordedStep {
   ///
   /// - Parameter describe: adds the circumstances.
   func wrong(
-    _ fault: RuleFault, _ shown: Witness?, because evidence: [Witness?],
+    _ fault: Values, _ shown: Witness?, because evidence: [Witness?],
     indices: ClosedRange<LogIndex>? = nil,
-    describe: (inout FaultyStep) -> Void = { _ in }
+    describe: (inout Finding) -> Void = { _ in }
   ) -> RecordJudge.Outcome {
     guard let shown else { return .unknown }
     let lines = evidence.compactMap(\.self).filter { $0 != shown }.uniqued
-    var faulty = FaultyStep(
-      fault: fault, group: judge.record.group, step: shown, term: max(before.term, after.term),
-      evidence: lines, indices: indices, place: place)
+    var faulty = Finding(
+      fault, of: shown, at: place, in: max(before.term, after.term), group: judge.record.group, because: lines
+    )
+    faulty.circumstances.indices = indices
     faulty.bearsOnVerdict = fault.bearsOnVerdict
     describe(&faulty)
     return .wrong(faulty)

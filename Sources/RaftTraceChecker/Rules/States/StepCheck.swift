@@ -11,7 +11,7 @@ struct StepCheck {
   private let symbols: TraceSymbols
 
   /// The steps that were added to the replay's findings.
-  private(set) var proven: [FaultyStep] = []
+  private(set) var proven: [Finding] = []
   private(set) var suspected: [Finding] = []
   private(set) var excused = ExcusedStates()
   private(set) var unusedEvidence: [UnusedEvidence] = []
@@ -41,7 +41,7 @@ struct StepCheck {
     for kind in [PropertyKind.commitMonotonic, .applyInOrder] where excused.firstFall != nil {
       needs[kind] = "whether a lower term or index was printed late"
     }
-    for kind in suspected.compactMap(\.recorded?.doubtedProperty) {
+    for kind in suspected.compactMap(\.doubtedProperty) {
       needs[kind] = "the action behind a value that a state shows"
     }
     return needs
@@ -75,24 +75,26 @@ struct StepCheck {
     let assumptions = assumptions(for: record).union(.everyChange)
     let judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions)
     return StepFindings(judge).suspected.filter {
-      $0.withholdsVerdict && $0.recorded?.needs == .everyChange && $0.rule == .commitNeedsCurrentTerm
+      $0.withholdsVerdict && $0.premises == .everyChange && $0.rule == .commitNeedsCurrentTerm
     }
   }
 
   /// The first entry that a server applies again without a start between; the trace must show that starts have lines.
   private func repeatedApply(in replayed: ReplayResult, _ record: TermRecord) -> Finding? {
     let own = replayed.doubts.filter { $0.group == record.group && $0.needs == .everyRestart }
-    let steps = own.compactMap { FaultyStep(applyingAgain: $0, in: record) }
+    let steps = own.compactMap { Finding(applyingAgain: $0, in: record) }
     // A service may ignore an entry that it is given twice in a row.
     let goingBack = steps.first {
-      if case .appliesAgain(let index, let last) = $0.fault { index < last } else { false }
+      if case .appliesAgain(let index, let last) = $0.values { index < last } else { false }
     }
     guard var step = goingBack ?? steps.first else { return nil }
     if case .ruledOut(let line, let occasions) = record.habits[.restartsWithoutMark] {
-      step.answers = [FaultyStep.Answer(habit: .restartsWithoutMark, line: line, occasions: occasions)]
+      step.circumstances.answers = [
+        Circumstances.Answer(habit: .restartsWithoutMark, line: line, occasions: occasions)
+      ]
     }
-    let isContradicted = goingBack != nil && !step.answers.isEmpty
-    return step.refutation.doubted(needing: .completeness, withholdsVerdict: isContradicted)
+    let isContradicted = goingBack != nil && !step.circumstances.answers.isEmpty
+    return step.doubted(needing: .completeness, withholdsVerdict: isContradicted)
   }
 
   /// A model's states are judged with its failure, and a server's log shows too few steps for one to be missed.
@@ -114,7 +116,7 @@ struct StepCheck {
   }
 
   /// Messages refine the blame, so a finding of the replay stands for the steps from its line on.
-  private mutating func add(_ steps: [FaultyStep], of record: TermRecord, to replayed: inout ReplayResult) {
+  private mutating func add(_ steps: [Finding], of record: TermRecord, to replayed: inout ReplayResult) {
     guard !steps.isEmpty else { return }
     let refuted = replayed.conformance.departures.filter { $0.group == record.group }
 
@@ -128,22 +130,19 @@ struct StepCheck {
 
     var refutations: [Finding] = []
     for step in steps {
+      let violation = step.violation
       let isRefined = refining.contains { !order.isLater($0.position, than: step.step.position) }
       let isRefuted = refuted.contains { record.isLine($0.step, of: step) }
       let isNew = !isRefuted && !isRefined
       let isBlamed = known.contains { found in
         let blamed = found.witnesses.filter { $0.position == found.firstUnexplained }
-        return found.property == step.clash?.repeatedProperty
+        return found.property == violation?.property
           && blamed.contains { record.isLine($0, of: step) }
       }
-      if isNew, record.kinds.isComplete || step.clash == nil { refutations.append(step.refutation) }
+      if isNew, record.kinds.isComplete || violation == nil { refutations.append(step) }
       if isNew, !isBlamed { proven.append(step) }
-      guard let clash = step.clash, !isBlamed, !isRefined || isRefuted else {
-        continue
-      }
-      var found = Finding(clash, in: step.group, step.evidence + [step.step], blaming: step.step.position)
-      found.premises = step.needs
-      let assumesOffice = !step.needs.isEmpty && !record[step.place].isTermExact
+      guard var found = violation, !isBlamed, !isRefined || isRefuted else { continue }
+      let assumesOffice = !step.premises.isEmpty && step.place.map { record[$0].isTermExact } == false
       if assumesOffice { found.premises.insert(.everyStepDown) }
       replayed.contradictions.append(found)
       replayed.contradictions += record.voteLost(in: step).asList
@@ -179,25 +178,26 @@ struct StepCheck {
 
 extension TermRecord {
   /// Whether a line is that of a step, or that of an action which the step's state stands for.
-  fileprivate func isLine(_ line: Witness, of step: FaultyStep) -> Bool {
+  fileprivate func isLine(_ line: Witness, of step: Finding) -> Bool {
     if line.position == step.step.position { return true }
-    let state = self[step.place]
+    guard let state = step.place.map({ self[$0] }) else { return false }
     let isOwn = line.server == step.step.server && line.position.file == state.position.file
     return isOwn && (state.firstRank..<state.rank).contains(line.position.rank)
   }
 }
 
-extension FaultyStep {
+extension Finding {
   fileprivate init?(applyingAgain line: Finding, in record: TermRecord) {
-    guard case .index(let next)? = line.nearMisses.first?.expected,
-      case .index(let index)? = line.nearMisses.first?.found,
+    guard case .index(let next)? = line.expected,
+      case .index(let index)? = line.found,
       let history = record.histories(of: line.server).first
     else { return nil }
     let states = record.histories[history].states
     let place = TermRecord.Place(
       history: history, index: states.lastIndex { $0.position <= line.position } ?? 0)
     self.init(
-      fault: .appliesAgain(index, after: next.previous), group: line.group, step: line.step,
-      term: record[place].term, evidence: line.causes, needs: .answers, place: place)
+      .appliesAgain(index, after: next.previous), of: line.step, at: place, in: record[place].term,
+      group: line.group,
+      because: line.causes, assuming: .answers)
   }
 }

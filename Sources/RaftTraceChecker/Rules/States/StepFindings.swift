@@ -22,14 +22,14 @@ struct StepFindings {
   ]
 
   /// The steps that are wrong under the declared assumptions, or by one server's lines as they are written.
-  private(set) var proven: [FaultyStep] = []
+  private(set) var proven: [Finding] = []
   /// The doubts: the first of each rule, and first those that lines contradict.
   private(set) var suspected: [Finding] = []
   private(set) var counts: [RecordJudge.Aspect: Count] = [:]
 
   /// - Parameter judge: has the assumptions under which a step is worth mentioning.
   init(_ judge: RecordJudge) {
-    var open: [(step: FaultyStep, aspect: RecordJudge.Aspect)] = []
+    var open: [(step: Finding, aspect: RecordJudge.Aspect)] = []
     judge.forEachOutcome { aspect, outcome, place in
       switch outcome {
       case .supported: counts[aspect, default: Count()].supported += 1
@@ -43,9 +43,9 @@ struct StepFindings {
         guard found.bearsOnVerdict else { return }
         let step = judge.narrowing(found, aspect, dropping: Self.leastWanted)
         let isWritten =
-          aspect == .commitTerm && step.needs == .everyChange
+          aspect == .commitTerm && step.premises == .everyChange
           && judge.record.kinds.needs.suggests(.everyChange)
-        if step.needs.isEmpty || isWritten { proven.append(step) } else { open.append((step, aspect)) }
+        if step.premises.isEmpty || isWritten { proven.append(step) } else { open.append((step, aspect)) }
       }
     }
     proven.sort { $0.precedes($1) }
@@ -57,48 +57,47 @@ struct StepFindings {
     let mayHaveFewerVoters = judge.record.habits.isShown(.changesMembersSilently)
 
     let mayHaveLateLines = judge.record.recording.denies(.promptness)
-    func isContradicted(_ step: FaultyStep) -> Bool {
+    func isContradicted(_ step: Finding) -> Bool {
       if mayHaveFewerVoters, step.fitsFewerVoters { return false }
-      if mayHaveLateLines, step.needs.contains(.order) { return false }
+      if mayHaveLateLines, step.premises.contains(.order) { return false }
       return step.isContradicted || step == exception
     }
     open.sort {
       isContradicted($0.step) == isContradicted($1.step) ? $0.step.precedes($1.step) : isContradicted($0.step)
     }
-    var rules: Set<Rule> = []
+    var rules: Set<Rule?> = []
     let declaring = judge.assuming(.declarable)
-    for (step, aspect) in open where rules.insert(step.fault.rule).inserted {
+    for (step, aspect) in open where rules.insert(step.values.rule).inserted {
       // Many leaders print a commit only at their next step, and their authors would still give the promise.
-      let awaitsLeadersLine = aspect == .learnedCommit && step.restsOnAbsence && step.needs.contains(.order)
+      let awaitsLeadersLine =
+        aspect == .learnedCommit && step.restsOnAbsence && step.premises.contains(.order)
       let decided = awaitsLeadersLine ? nil : declaring.confirming(step, aspect)
       let deciding = decided.map {
-        declaring.narrowing($0, aspect, dropping: [.order, .completeness, .voters]).needs
+        declaring.narrowing($0, aspect, dropping: [.order, .completeness, .voters]).premises
       }
-      var faulty = step
-      faulty.assumedVoterCount = judge.electorate.shown.count
-      var doubt = faulty.refutation.doubted(
-        needing: deciding ?? .everyMessage, withholdsVerdict: isContradicted(step))
+      var doubt = step.doubted(needing: deciding ?? .everyMessage, withholdsVerdict: isContradicted(step))
+      doubt.circumstances.assumedVoterCount = judge.electorate.shown.count
       doubt.unlistedCount = open.count - 1
       suspected.append(doubt)
     }
   }
 
   /// The replay knows better which reply or write a step lacks, and says what it could not check.
-  private static func isWorthCiting(_ step: FaultyStep, _ kinds: RecordedKinds) -> Bool {
+  private static func isWorthCiting(_ step: Finding, _ kinds: RecordedKinds) -> Bool {
     if kinds.declaresMessages { return false }
     if step.isContradicted { return true }
-    return !kinds.hasReplies && !(step.fault.isInRestart && kinds.hasWriteLines)
+    return !kinds.hasReplies && !(step.values.isInRestart && kinds.hasWriteLines)
   }
 }
 
-extension FaultyStep {
+extension Finding {
   /// Whether its supporters would be a quorum of a smaller cluster than the servers that are shown.
   fileprivate var fitsFewerVoters: Bool {
-    switch fault {
-    case .fewVotes(let tally), .fewCopies(_, let tally): needs.contains(.voters) && tally.shown.count > 1
+    switch values {
+    case .fewVotes(let tally), .fewCopies(_, let tally): premises.contains(.voters) && tally.shown.count > 1
     default: false
     }
   }
 
-  fileprivate var isContradicted: Bool { !restsOnAbsence && !needs.contains(.noHabits) }
+  fileprivate var isContradicted: Bool { !restsOnAbsence && !premises.contains(.noHabits) }
 }

@@ -1,7 +1,7 @@
 /// Damage, the first step on which it depends that the six rules contradict, and the replay's findings on the way.
 struct Chain {
   let damage: Finding
-  let cause: FaultyStep
+  let cause: Finding
   private let record: TermRecord
   private let order: LineOrder
   /// The lines that the six rules contradict, whether or not they have done damage.
@@ -58,13 +58,13 @@ struct Chain {
   /// Whether a finding is about another line of the same step: a reply, or the state after it or a start.
   private func showsCause(_ step: Finding) -> Bool {
     guard step.server == cause.step.server else { return false }
-    let previous = cause.place.previous.map { record[$0] }
+    let previous = cause.place?.previous.map { record[$0] }
     let isOwnReply = previous?.deed == .sendsVote && previous?.position == step.position
     if isOwnReply { return step.rule == cause.rule }
     guard order.isLater(step.position, than: line) else { return false }
-    let next = record.place(after: cause.place).map { record[$0].position }
+    let next = cause.place.flatMap(record.place(after:)).map { record[$0].position }
     let followsDirectly = next.map { !order.isLater(step.position, than: $0) } ?? true
-    return followsDirectly && (step.rule == cause.rule || cause.fault.isInRestart)
+    return followsDirectly && (step.rule == cause.rule || cause.values.isInRestart)
   }
 
   /// Whether a rule about messages or disks is broken in the term of the cause, and before it.

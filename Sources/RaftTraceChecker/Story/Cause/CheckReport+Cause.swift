@@ -9,26 +9,26 @@ extension CheckReport {
   }
 
   /// The first wrong step on which a violation depends; nil if the record of terms shows none.
-  package func tracedCause(of violation: Finding) -> FaultyStep? {
+  package func tracedCause(of violation: Finding) -> Finding? {
     guard let tracer = tracers[violation.group] else { return nil }
     if let cause = tracer.cause(of: violation, among: violations) { return cause }
     return faultyStep(at: violation.firstUnexplained, in: violation.group).flatMap {
-      $0.clash == violation.clash ? $0 : nil
+      $0.amounts(to: violation) ? $0 : nil
     }
   }
 
   /// The step of a line that only the six rules have proven wrong.
-  package func faultyStep(at line: SourcePosition?, in group: GroupID) -> FaultyStep? {
+  package func faultyStep(at line: SourcePosition?, in group: GroupID) -> Finding? {
     faultySteps.first { $0.step.position == line && $0.group == group }
   }
 
   /// The steps that the six rules have proven wrong, or to which damage is traced.
-  package var blamedSteps: [FaultyStep] { faultySteps + violations.compactMap(tracedCause) }
+  package var blamedSteps: [Finding] { faultySteps + violations.compactMap(tracedCause) }
 
   /// The lines of the steps that are proven wrong, or that the report suspects.
   package var accusedLines: Set<SourcePosition> {
     let violating = violations.filter { !$0.isSymptom }.compactMap(\.firstUnexplained)
-    let suspected = doubts.compactMap(\.recorded)
+    let suspected = doubts.filter(\.isRecorded)
     return Set(violating + (conformance?.refutations ?? []).map(\.position))
       .union((faultySteps + suspected).map(\.step.position))
   }
@@ -48,7 +48,7 @@ extension CheckReport {
     guard damage.isEmpty, !isAboutStates, let first = leadingRefutation,
       records[first.group]?.kinds.isOrdered == false
     else { return false }
-    return faultyStep(at: first.position, in: first.group)?.fault.rule.needsSupport == true
+    return faultyStep(at: first.position, in: first.group)?.values.rule?.needsSupport == true
   }
 
   package func needs(ofCauseIn group: GroupID) -> [Need] {

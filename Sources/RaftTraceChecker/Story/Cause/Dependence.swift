@@ -26,12 +26,13 @@ struct Dependence {
 
   /// Nil if a correct step cannot cause the violation.
   init?(_ violation: Finding, _ judge: RecordJudge) {
+    guard !violation.isRefutation else { return nil }
     self.judge = judge
     self.violation = violation
     var terms: [Term?] = []
-    switch violation.clash {
+    switch violation.values {
     case .twoLeaders(_, _, let term): terms = [term]
-    case .step(.votesTwice, _, _): return
+    case .votesTwice: return
     case .leaderLacksCommitted(_, let term, _, let index, let entryTerm, _):
       self.index = index
       horizon = term
@@ -55,7 +56,7 @@ struct Dependence {
     terms += [loss?.entry.term.value, loss?.committer.term, loss?.usurper?.term]
     for term in terms.compactMap(\.self).uniqued {
       let offices = judge.record.offices(in: term...term)
-      let isContested = if case .twoLeaders = violation.clash { true } else { offices.count > 1 }
+      let isContested = if case .twoLeaders = violation.values { true } else { offices.count > 1 }
       if isContested { rivals += offices }
     }
   }
@@ -68,14 +69,14 @@ struct Dependence {
     return loss.map { judge.record.commitWitness(at: $0.commit) }.asList + elections
   }
 
-  func includes(_ step: FaultyStep) -> Bool {
+  func includes(_ step: Finding) -> Bool {
     let server = step.step.server
-    if case .step(.votesTwice, let voter, let term) = violation.clash {
-      return server == voter && losesVote(step, of: term)
+    if case .votesTwice = violation.values {
+      return server == violation.culprit && losesVote(step, of: violation.term)
     }
     let contenders = rivals.filter { $0.term == step.term }.map(\.server)
     let usurper = loss?.usurper?.term == step.term ? loss?.usurper?.server : nil
-    switch step.fault {
+    switch step.values {
     case .lowersTerm(let had, let term, _):
       let lost = (rivals + (loss?.usurper).asList).filter { (term...had).contains($0.term) }
       return lost.contains { mayHaveVoted(server, for: $0) } && actsAgain(after: step, through: had)
@@ -93,11 +94,11 @@ struct Dependence {
   }
 
   /// Whether a step between the two votes of the violation has lost the first.
-  private func losesVote(_ step: FaultyStep, of term: Term) -> Bool {
+  private func losesVote(_ step: Finding, of term: Term) -> Bool {
     let lines = violation.witnesses.map(\.position).filter { $0.file == step.step.position.file }
     let line = step.step.position
     let isBetween = lines.contains { $0 < line } && lines.contains { line <= $0 }
-    switch step.fault {
+    switch step.values {
     case .forgetsVote(_, let inRestart):
       return isBetween && step.term == term && (inRestart || !lines.contains(line))
     case .lowersTerm(let had, let lower, _): return isBetween && (lower...had).contains(term)
@@ -105,21 +106,21 @@ struct Dependence {
     }
   }
 
-  private func includesChange(by step: FaultyStep) -> Bool {
-    guard let index, step.indices?.contains(index) == true else { return false }
+  private func includesChange(by step: Finding) -> Bool {
+    guard let index, step.circumstances.indices?.contains(index) == true else { return false }
     let server = step.step.server
     let isWitness = violation.witnesses.contains { $0.server == server }
-    switch step.fault {
+    switch step.values {
     case .storesForeignEntry(let entry, _):
       let isDisputed = isWitness && (!isAboutCommits || entry.term >= step.term)
       return isDisputed || mayBeCounted(step)
     case .acceptsAfterVote: return mayBeCounted(step)
     case _ where step.term > horizon: return false
     case .removesEntry, .followsEarlierLeader, .forgetsEntry, .lacksEntry, .removesAsLeader:
-      guard isAboutCommits else { return step.fault.rule == .leaderKeepsLog }
-      guard hadEntry(at: step.place.previous) != false else { return false }
+      guard isAboutCommits else { return step.values.rule == .leaderKeepsLog }
+      guard hadEntry(at: step.place?.previous) != false else { return false }
       guard let usurper = loss?.usurper, step.term <= usurper.term else {
-        return isWitness || step.fault.rule == .leaderKeepsLog
+        return isWitness || step.values.rule == .leaderKeepsLog
       }
       return mayHaveVoted(server, for: usurper) && !regainsEntry(after: step, before: usurper.term)
     case .commitsAhead: return isAboutCommits && (isWitness || loss == nil)
@@ -131,7 +132,7 @@ struct Dependence {
   }
 
   /// The change of configuration that let two decisions rest on quorums without a common server (Raft §6).
-  var disjointQuorums: FaultyStep? {
+  var disjointQuorums: Finding? {
     var sides = rivals.prefix(2).map { (place: $0.election, supporters: voters(of: $0)) }
     if sides.isEmpty, let loss, let usurper = loss.usurper {
       let entry = LogPosition(term: loss.committer.term, index: judge.record[loss.commit].commitIndex)
@@ -154,17 +155,16 @@ struct Dependence {
     }
     let adoptions = ids.compactMap(firstAdoption).sorted { $0.line.position < $1.line.position }
     guard let last = adoptions.last else { return nil }
-    return FaultyStep(
-      fault: .disjointQuorums(ids[0], sides[0].supporters, ids[1], sides[1].supporters),
-      group: judge.record.group,
-      step: last.line, term: judge.record[last.place].term, evidence: adoptions.dropLast().map(\.line),
-      needs: .inference,
-      place: last.place)
+    return Finding(
+      .disjointQuorums(ids[0], sides[0].supporters, ids[1], sides[1].supporters), of: last.line,
+      at: last.place,
+      in: judge.record[last.place].term, group: judge.record.group, because: adoptions.dropLast().map(\.line),
+      assuming: .inference)
   }
 
   /// An election under a configuration that another server has left by legal changes, of which the winner's log has two.
   private func outdatedElection(at place: Place, under own: ConfigurationID, rival: ConfigurationID)
-    -> FaultyStep?
+    -> Finding?
   {
     let winner = judge.record.server(at: place)
     let term = judge.record[place].term
@@ -183,16 +183,15 @@ struct Dependence {
     // The entry of the second change is of the term in which it was made, and at or before the end of that log.
     let made = judge.record[adoptions[1].place]
     guard elected.term == made.term, elected.index >= made.log.reach else { return nil }
-    return FaultyStep(
-      fault: .leadsWithOutdatedVoters(own, later: later[0]), group: judge.record.group,
-      step: judge.record.roleWitness(at: place), term: term, evidence: adoptions.map(\.line),
-      needs: .inference,
-      place: place)
+    return Finding(
+      .leadsWithOutdatedVoters(own, later: later[0]), of: judge.record.roleWitness(at: place), at: place,
+      in: term,
+      group: judge.record.group, because: adoptions.map(\.line), assuming: .inference)
   }
 
   /// Rule 4 for commands, which the record does not keep: the violation's own lines show the leader's and another.
-  var otherCommand: FaultyStep? {
-    guard case .entriesDiffer(let index, let term) = violation.clash,
+  var otherCommand: Finding? {
+    guard case .entriesDiffer(let index, let term) = violation.values,
       let office = judge.record.offices(in: term...term).sole,
       let follower = violation.witnesses.filter({ $0.server != office.server }).sole,
       violation.witnesses.count > 1
@@ -201,11 +200,11 @@ struct Dependence {
     let movesSnapshot = zip(states, states.dropFirst()).contains { before, after in
       after.position == follower.position && after.movesSnapshot && before.log.reach >= index
     }
-    return FaultyStep(
-      fault: .storesOtherCommand(
-        LogPosition(term: term, index: index), leader: office.server, movesSnapshot: movesSnapshot),
-      group: judge.record.group,
-      step: follower, term: term, evidence: [], needs: .inference, place: office.election)
+    let entry = LogPosition(term: term, index: index)
+    return Finding(
+      .storesOtherCommand(entry, leader: office.server, movesSnapshot: movesSnapshot), of: follower,
+      at: office.election,
+      in: term, group: judge.record.group, because: [], assuming: .inference)
   }
 
   private var latestTermOfProof: Term {
@@ -220,7 +219,7 @@ struct Dependence {
     else { return nil }
     var term = entryTerm(at: index, of: committer)
     var named: Office?
-    if case .leaderLacksCommitted(let leader, let led, _, _, let shown, _) = violation.clash {
+    if case .leaderLacksCommitted(let leader, let led, _, _, let shown, _) = violation.values {
       term = shown.value ?? term
       named = judge.record.office(of: leader, in: led)
     }
@@ -257,31 +256,36 @@ struct Dependence {
     return judge.record[place].log.holds(entry)
   }
 
-  private func regainsEntry(after step: FaultyStep, before term: Term) -> Bool {
-    let later = judge.record.histories[step.place.history].states[(step.place.index + 1)...].prefix {
+  /// The states of a wrong step's server, from the one to which it leads.
+  private func states(from step: Finding) -> ArraySlice<RecordedState> {
+    step.place.map { judge.record.histories[$0.history].states[$0.index...] } ?? []
+  }
+
+  private func regainsEntry(after step: Finding, before term: Term) -> Bool {
+    let later = states(from: step).dropFirst().prefix {
       $0.term < term
     }
     return loss?.entry.position.value.map { entry in later.contains { $0.log.holds(entry) == true } } ?? false
   }
 
-  private func nextVote(from step: FaultyStep) -> ServerID? {
-    let later = judge.record.histories[step.place.history].states[step.place.index...]
+  private func nextVote(from step: Finding) -> ServerID? {
+    let later = states(from: step)
     return later.prefix { $0.term == step.term }.compactMap(\.votedFor).first
   }
 
   /// Whether a server that has lost its term votes, leads or appends in a term that it had reached.
-  private func actsAgain(after step: FaultyStep, through term: Term) -> Bool {
-    let later = judge.record.histories[step.place.history].states[step.place.index...].prefix {
+  private func actsAgain(after step: Finding, through term: Term) -> Bool {
+    let later = states(from: step).prefix {
       $0.term <= term
     }
     return later.count > 1 || later.contains { $0.votedFor != nil || $0.seeksOffice }
   }
 
   /// Whether a copy that was taken in a later term may have counted toward the commit.
-  private func mayBeCounted(_ step: FaultyStep) -> Bool {
-    guard let loss, step.term > loss.committer.term else { return false }
+  private func mayBeCounted(_ step: Finding) -> Bool {
+    guard let loss, let place = step.place, step.term > loss.committer.term else { return false }
     let commit = RecordedStep(at: loss.commit, by: judge.assuming(.order))
-    return commit?.precedes(step.place) != true && hadEntry(at: step.place) != false
+    return commit?.precedes(place) != true && hadEntry(at: place) != false
   }
 
   private func voters(of office: Office) -> [ServerID] {

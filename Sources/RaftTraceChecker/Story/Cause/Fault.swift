@@ -5,12 +5,12 @@ package struct Fault: Sendable {
   /// The finding that proves the step wrong, or the damage that was traced back to it.
   package let finding: Finding
   /// The step as the six rules contradict it in the record of terms; nil if they do not.
-  package let recorded: FaultyStep?
+  package let recorded: Finding?
   /// Nil if the step only completes a violation of a property that no rule states.
   package let rule: Rule?
   package let step: Witness
   /// Nil if the rule is none of the six, or if only the proof has the values.
-  package let values: RuleFault?
+  package let values: Values?
   package let isCertain: Bool
   /// The commit, the elections and the last line through which the step has done damage.
   package private(set) var chain: [Witness] = []
@@ -24,7 +24,7 @@ package struct Fault: Sendable {
   /// The fault of a step in a model's behavior, or the damage that shows if no step is known to be wrong.
   init(at cause: Finding, chain: [Witness], damage: Finding?, explainsFailure: Bool) {
     finding = cause
-    recorded = cause.recorded
+    recorded = cause.isRecorded ? cause : nil
     rule = cause.isRefutation ? cause.rule : nil
     step = cause.lastLine
     values = cause.fault
@@ -41,15 +41,15 @@ package struct Fault: Sendable {
 
   /// The fault of a line that the replay or the six rules have refuted.
   package init?(_ refutation: Finding, in report: CheckReport) {
-    guard let miss = refutation.nearMisses.first else { return nil }
+    guard refutation.isRefutation, let broken = refutation.rule else { return nil }
     recorded = report.faultyStep(at: refutation.position, in: refutation.group)
     finding = refutation
-    rule = miss.rule
+    rule = broken
     step = refutation.step
     values = refutation.fault
     isCertain = true
     if let found = Chain(in: refutation.group, report), found.includes(refutation) {
-      follow(found.cause.lines, to: found.damage, report.lineOrder)
+      follow(found.cause.links, to: found.damage, report.lineOrder)
     } else if !refutation.isSymptom, let harm = report.damage(provenBy: step) {
       follow([], to: harm, report.lineOrder)
     }
@@ -58,17 +58,17 @@ package struct Fault: Sendable {
   /// The fault behind a violation; nil if no step is to blame, or if no rule states the property.
   ///
   /// - Parameter traced: the cause that the report has found for it.
-  package init?(behind violation: Finding, traced: FaultyStep?, in report: CheckReport) {
+  package init?(behind violation: Finding, traced: Finding?, in report: CheckReport) {
     finding = violation
     let isOwnStep = !violation.isSymptom && traced?.step.position == violation.firstUnexplained
-    if let traced, !traced.fault.isGuessedInterruption {
+    if let traced, !traced.values.isGuessedInterruption {
       recorded = traced
       rule = traced.rule
       step = traced.step
-      values = traced.fault
+      values = traced.values
       isCertain = traced.isCertain || isOwnStep
       guard isOwnStep else {
-        follow(traced.lines, to: violation, report.lineOrder)
+        follow(traced.links, to: violation, report.lineOrder)
         return
       }
     } else {
@@ -84,7 +84,7 @@ package struct Fault: Sendable {
     guard let found = Chain(in: violation.group, report), found.cause.step.position == step.position else {
       return
     }
-    follow(found.cause.lines, to: found.damage, report.lineOrder)
+    follow(found.cause.links, to: found.damage, report.lineOrder)
   }
 
   private mutating func follow(_ links: [Witness], to harm: Finding, _ order: LineOrder) {
@@ -99,9 +99,9 @@ package struct Fault: Sendable {
   }
 }
 
-extension FaultyStep {
+extension Finding {
   /// The step, and the decisions through which it has done damage.
-  fileprivate var lines: [Witness] { [step] + decisions }
+  fileprivate var links: [Witness] { [step] + circumstances.decisions }
 }
 
 extension CheckReport {
@@ -111,7 +111,7 @@ extension CheckReport {
   }
 }
 
-extension RuleFault {
+extension Values {
   /// Whether it only guesses how a step came about that is wrong in itself.
   package var isGuessedInterruption: Bool {
     switch self {

@@ -6,17 +6,17 @@ struct InterruptedLeader {
 
   init(_ record: TermRecord) { self.record = record }
 
-  func explanation(of violation: Finding) -> FaultyStep? {
+  func explanation(of violation: Finding) -> Finding? {
     guard let last = violation.witnesses.last else { return nil }
-    switch violation.clash {
-    case .step(.lowersCommit(let higher, let lower), _, _): return overlappingCommits(lower, higher, at: last)
+    switch violation.values {
+    case .lowersCommit(let higher, let lower): return overlappingCommits(lower, higher, at: last)
     case .entryTermFalls(_, let entry, _):
       return entry.position.value.flatMap { lateAppend(of: $0, at: last) }
     default: return nil
     }
   }
 
-  private func overlappingCommits(_ lower: LogIndex, _ higher: LogIndex, at step: Witness) -> FaultyStep? {
+  private func overlappingCommits(_ lower: LogIndex, _ higher: LogIndex, at step: Witness) -> Finding? {
     let office = record.offices.first { office in
       office.server == step.server
         && office.stay.places.contains { record[$0].position == step.position && record[$0].leads }
@@ -33,7 +33,7 @@ struct InterruptedLeader {
     return guess(.commitsOutOfOrder(lower, after: higher), step, at: commit, creations)
   }
 
-  private func lateAppend(of entry: LogPosition, at step: Witness) -> FaultyStep? {
+  private func lateAppend(of entry: LogPosition, at step: Witness) -> Finding? {
     guard let office = record.office(of: step.server, in: entry.term),
       let end = office.stay.places.last.flatMap(record.place(after:)), record[end].position < step.position,
       record[end].role == .follower,
@@ -45,12 +45,11 @@ struct InterruptedLeader {
       [office.election, end].map(record.roleWitness))
   }
 
-  private func guess(_ fault: RuleFault, _ step: Witness, at place: TermRecord.Place, _ evidence: [Witness])
-    -> FaultyStep
+  private func guess(_ fault: Values, _ step: Witness, at place: TermRecord.Place, _ evidence: [Witness])
+    -> Finding
   {
-    FaultyStep(
-      fault: fault, group: record.group, step: step, term: record[place].term, evidence: evidence,
-      needs: .inference,
-      place: place)
+    Finding(
+      fault, of: step, at: place, in: record[place].term, group: record.group, because: evidence,
+      assuming: .inference)
   }
 }

@@ -10,19 +10,18 @@ extension RiskyStep {
 
   private func isCause(of violation: Finding) -> Bool {
     guard violation.group == step.group else { return false }
-    let clash = violation.clash
     switch risk {
     case .election(let term):
-      guard case .leaderLacksCommitted(let leader, term, _, _, _, _) = clash else { return false }
+      guard case .leaderLacksCommitted(let leader, term, _, _, _, _) = violation.values else { return false }
       return leader == step.server
     case .commit(let indices, let follower, let term):
-      guard let index = clash.lostIndex(after: term), indices.contains(index) else { return false }
+      guard let index = violation.values.lostIndex(after: term), indices.contains(index) else { return false }
       return violation.witnesses.contains { $0.server == follower }
     }
   }
 }
 
-extension Clash {
+extension Values {
   /// The index at which a committed entry is lost or contradicted.
   ///
   /// - Parameter term: that of a mixed request, whose commit index the leaders of the next terms need not have.

@@ -16,7 +16,7 @@ struct SpecificationProgressTests {
 
   private func rejected(_ states: [String]) throws -> [String] {
     let refutations = try #require(try check(states).conformance).departures
-    return refutations.map { "\($0.position.line) \($0.nearMisses[0].rule.name)" }
+    return refutations.map { "\($0.position.line) \($0.name)" }
   }
 
   private static let cluster =

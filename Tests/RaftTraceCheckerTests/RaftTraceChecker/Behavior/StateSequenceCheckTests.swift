@@ -25,7 +25,7 @@ struct StateSequenceCheckTests {
       "\(violation.name) at \(violation.witnesses.map { symbols.describe($0.position) })"
     }
       + refutations.map { refutation in
-        "\(symbols.describe(refutation.position)) \(refutation.shown): \(refutation.nearMisses.map { $0.rule })"
+        "\(symbols.describe(refutation.position)) \(refutation.shown): \(refutation.rules)"
       }
   }
 

@@ -118,7 +118,7 @@ struct EvidenceExpectations {
   private func places(_ report: CheckReport, _ symbols: TraceSymbols) -> [[String]] {
     report.violations.map { [$0.name] + $0.witnesses.map { symbols.describe($0.position) } }
       + (report.conformance?.refutations ?? []).map { refutation in
-        [refutation.nearMisses.first?.rule.name ?? "", symbols.describe(refutation.position)]
+        [refutation.name, symbols.describe(refutation.position)]
       }
   }
 }

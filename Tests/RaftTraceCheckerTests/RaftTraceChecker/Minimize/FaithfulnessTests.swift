@@ -163,7 +163,7 @@ struct FaithfulnessTests {
     at location: SourceLocation = #_sourceLocation
   ) {
     func names(_ report: CheckReport) -> Set<String> {
-      let requirements = (report.conformance?.departures ?? []).flatMap(\.nearMisses).map(\.rule)
+      let requirements = (report.conformance?.departures ?? []).flatMap(\.rules)
       return Set(report.violations.map(\.name) + requirements.map(\.rawValue))
     }
     let report = minimization.result.check(symbols: symbols)

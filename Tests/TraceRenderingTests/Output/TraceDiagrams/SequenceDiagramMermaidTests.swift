@@ -74,7 +74,7 @@ struct SequenceDiagramMermaidTests {
       if i == 200 { position = vote }
     }
     let violation = Finding(
-      property: .electionSafety, group: GroupID(0), clash: .twoLeaders(ServerID(0), ServerID(1), Term(1)),
+      property: .electionSafety, group: GroupID(0), values: .twoLeaders(ServerID(0), ServerID(1), Term(1)),
       witnesses: [Witness(position: position, server: ServerID(200), statement: .becameLeader(Term(1)))])
     let selection = EventSelection(
       of: trace.events, for: .sequenceDiagram, maximum: 1_000, violations: [violation])

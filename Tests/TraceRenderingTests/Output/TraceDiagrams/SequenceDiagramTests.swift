@@ -81,12 +81,12 @@ struct SequenceDiagramTests {
     trace.add("n1", .messageReceived(answer))
     let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
-      clash: .step(
-        .votesTwice(first: trace.id("n1"), second: trace.id("n3")), by: trace.id("n2"), in: Term(1)),
+      values: .votesTwice(first: trace.id("n1"), second: trace.id("n3")),
       witnesses: [
         Witness(
           position: position, server: trace.id("n2"), statement: .voted(candidate: trace.id("n1"), Term(1)))
-      ])
+      ]
+    ).taken(by: trace.id("n2"), in: Term(1))
     let elements = diagram(trace, [violation]).elements
     #expect(elements.count == 3)
     guard case .arrow(let arrow) = elements[1], case .violation = elements[2] else {

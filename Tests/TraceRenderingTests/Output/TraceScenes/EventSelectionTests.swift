@@ -53,12 +53,12 @@ struct EventSelectionTests {
     for _ in 0..<500 { trace.add("n1", .roleChanged(.leader), term: 78) }
     let violation = Finding(
       property: .oneVotePerTerm, group: GroupID(0),
-      clash: .step(
-        .votesTwice(first: trace.id("n1"), second: trace.id("n2")), by: trace.id("n3"), in: Term(77)),
+      values: .votesTwice(first: trace.id("n1"), second: trace.id("n2")),
       witnesses: [
         Witness(
           position: vote, server: trace.id("n3"), statement: .voted(candidate: trace.id("n1"), Term(77)))
-      ])
+      ]
+    ).taken(by: trace.id("n3"), in: Term(77))
     let selection = EventSelection(
       of: trace.events, for: .stateGraph, maximum: 2, violations: [violation])
     #expect(selection.traceEvents.map(\.position) == [vote, near])
@@ -68,7 +68,8 @@ struct EventSelectionTests {
   func drawnViolations() {
     func violation(_ property: PropertyKind, _ group: UInt32 = 0) -> Finding {
       Finding(
-        property: property, group: GroupID(group), clash: .entriesDiffer(LogIndex(1), Term(1)), witnesses: [])
+        property: property, group: GroupID(group), values: .entriesDiffer(LogIndex(1), Term(1)), witnesses: []
+      )
     }
     let found = [
       violation(.electionSafety), violation(.electionSafety), violation(.logMatching, 1),

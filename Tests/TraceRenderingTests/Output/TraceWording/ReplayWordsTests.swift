@@ -19,28 +19,33 @@ struct ReplayWordsTests {
     #expect(Cast().sentences.phrase(value) == words)
   }
 
-  @Test("a near miss says what is asked for and what was seen, as far as there are values")
-  func nearMiss() {
-    let sentences = Cast().sentences
+  @Test("a broken rule says what is asked for and what was seen, as far as there are values")
+  func brokenRule() {
+    func requirement(_ values: Values) -> String {
+      let line = Witness(
+        position: SourcePosition(file: FileID(0), line: 1), server: Cast.n1, statement: .inTerm(Term(1)))
+      return Cast().sentences.requirement(
+        of: Finding(group: GroupID(0), step: line, values: values, causes: []))
+    }
     #expect(
-      sentences.sentence(NearMiss(of: .restartKeepsTerm, expected: .term(Term(4)), found: .term(Term(3))))
+      requirement(.breaks(.restartKeepsTerm, expected: .term(Term(4)), found: .term(Term(3))))
         == "requires currentTerm(i)′ = currentTerm(i); expected term 4, found term 3")
     #expect(
-      sentences.sentence(NearMiss(of: .onlyLeaderAppends, found: .role(.follower)))
+      requirement(.breaks(.onlyLeaderAppends, found: .role(.follower)))
         == "requires role(i) = leader; found follower")
     #expect(
-      sentences.sentence(
-        NearMiss(of: .acknowledgesOnlyVerified, expected: .index(LogIndex(4)), found: .index(LogIndex(7))))
+      requirement(
+        .breaks(.acknowledgesOnlyVerified, expected: .index(LogIndex(4)), found: .index(LogIndex(7))))
         == "requires matchIndex ≤ last index that a request verified; expected at most index 4, found index 7"
     )
     #expect(
-      sentences.sentence(NearMiss(of: .leaderHasVotes, expected: .count(2), found: .servers([Cast.n1])))
+      requirement(.breaks(.leaderHasVotes, expected: .count(2), found: .servers([Cast.n1])))
         == "requires votesGranted(i) is a quorum of voters(i); expected at least 2 servers, found n1")
     #expect(
-      sentences.sentence(
-        NearMiss(of: .campaignerIsVoter, expected: .servers([Cast.n1, Cast.n2]), found: .server(Cast.n3)))
+      requirement(
+        .breaks(.campaignerIsVoter, expected: .servers([Cast.n1, Cast.n2]), found: .server(Cast.n3)))
         == "requires i ∈ voters(i); expected n1 or n2, found n3")
-    #expect(sentences.sentence(NearMiss(of: .messageWasSent)) == "requires m ∈ messages sent to i")
+    #expect(requirement(.breaks(.messageWasSent)) == "requires m ∈ messages sent to i")
   }
 
   @Test("a limit has its sentence")

@@ -14,7 +14,7 @@ struct RuleSentencesTests {
     Cast().sentences.explanation(
       of: Finding(
         group: GroupID(0), step: Witness(position: Self.line, server: Cast.n2, statement: shown),
-        nearMisses: [NearMiss(of: rule, expected: expected, found: found)], causes: []))
+        values: Values.breaks(rule, expected: expected, found: found), causes: []))
   }
 
   private func expectWhole(_ words: RuleSentences) {
@@ -49,11 +49,9 @@ struct RuleSentencesTests {
     #expect(Set(Rule.allCases.map { words($0).headline }).count == Rule.allCases.count)
   }
 
-  @Test("every contradiction has whole sentences", arguments: ClashSample.all)
-  func clash(sample: ClashSample) {
-    let violation = Finding(
-      property: .electionSafety, group: GroupID(0), clash: sample.clash, witnesses: [])
-    expectWhole(Cast().sentences.explanation(of: violation))
+  @Test("every contradiction has whole sentences", arguments: ValueSample.all)
+  func value(sample: ValueSample) {
+    expectWhole(Cast().sentences.explanation(of: sample.violation))
   }
 
   @Test("the headline follows the way in which a rule is broken")
@@ -85,7 +83,7 @@ struct RuleSentencesTests {
       body: .appendEntriesRequest(AppendEntriesRequest()))
     let violation = Finding(
       property: .logWellFormed, group: GroupID(0),
-      clash: .entryTermAheadOfServer(Cast.n2, entryTerm: Term(2), currentTerm: Term(1)),
+      values: .entryTermAheadOfServer(Cast.n2, entryTerm: Term(2), currentTerm: Term(1)),
       witnesses: [Witness(position: Self.line, server: Cast.n2, statement: .received(request))])
     #expect(
       Cast().sentences.explanation(of: violation).cause

@@ -16,15 +16,15 @@ struct SentencesTests {
     #expect(kinds == Set(StatementKind.allCases))
   }
 
-  @Test("every contradiction has its sentence", arguments: ClashSample.all)
-  func clash(sample: ClashSample) {
-    #expect(Cast().sentences.sentence(sample.clash) == sample.sentence)
+  @Test("every contradiction has its sentence", arguments: ValueSample.all)
+  func value(sample: ValueSample) {
+    #expect(Cast().sentences.sentence(ofValuesIn: sample.violation) == sample.sentence)
   }
 
   @Test("every kind of contradiction is among the samples")
-  func clashKinds() {
-    let kinds = Set(ClashSample.all.map { ClashKind($0.clash) })
-    #expect(kinds == Set(ClashKind.allCases))
+  func valueKinds() {
+    let kinds = Set(ValueSample.all.map { ValueKind($0.values) })
+    #expect(kinds == Set(ValueKind.allCases))
   }
 
   @Test("a name that two servers share is replaced by their identities")

@@ -54,7 +54,7 @@ enum ReportExplanations {
       source: "Sources/RaftTraceChecker/Rules/Messages")
   }
 
-  /// The cases of `Clash`, by name.
+  /// The cases of `Values`, by name.
   private static let clashes: [(name: String, sentence: String)] = [
     ("twoLeaders", "two servers were elected leader in the same term"),
     ("twoVotes", "a server voted for two candidates in one term"),

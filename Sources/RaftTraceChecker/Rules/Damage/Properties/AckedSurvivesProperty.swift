@@ -53,7 +53,7 @@ struct AckedSurvivesProperty: FactProperty {
         findings.tested()
         let violation = Finding(
           property: .ackedSurvives, group: tree.group,
-          clash: .acknowledgedWriteOverwritten(answer.server, index, by: branch.term),
+          values: .acknowledgedWriteOverwritten(answer.server, index, by: branch.term),
           witnesses: [answer.witness(.clientAnswered(answer.value)), first.witness])
         if first.entry.index <= index { findings.violate(violation) }
       }

@@ -23,7 +23,7 @@ struct ElectionSafetyProperty: FactProperty {
       func violation(_ rivals: [Branch.Leader]) -> Finding {
         Finding(
           property: .electionSafety, group: tree.group,
-          clash: .twoLeaders(rivals[0].server, rivals[1].server, branch.term),
+          values: .twoLeaders(rivals[0].server, rivals[1].server, branch.term),
           witnesses: rivals.compactMap(\.candidacy) + rivals.map(\.witness))
       }
       // If a named and a guessed server each report a win in separate files, they are not merged into one.

@@ -150,9 +150,9 @@ struct LeaderAppendOnlyProperty: FactProperty {
     from index: LogIndex, _ proof: [Witness?], _ term: Term, _ event: TraceEvent, _ context: EventContext
   ) -> Finding {
     Finding(
-      property: .leaderAppendOnly, group: event.group,
-      clash: .step(.removesAsLeader(index), by: event.server, in: term),
+      property: .leaderAppendOnly, group: event.group, values: .removesAsLeader(index),
       witnesses: ([context.state.after.office?.witness] + proof).compactMap(\.self),
-      firstUnexplained: event.position)
+      firstUnexplained: event.position
+    ).taken(by: event.server, in: term)
   }
 }

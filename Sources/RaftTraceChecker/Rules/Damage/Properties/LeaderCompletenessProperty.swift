@@ -127,7 +127,7 @@ struct LeaderCompletenessProperty: FactProperty {
       (isShort ? log.indexProof : log.termProof) + [leader.candidacy, leader.witness].compactMap(\.self)
     return Finding(
       property: .leaderCompleteness, group: tree.group,
-      clash: .leaderLacksCommitted(
+      values: .leaderLacksCommitted(
         leader: leader.server, term, log.isExact ? log.end : LogEnd(index: .unknown, term: .unknown),
         committed: commit.index, entryTerm: Observed(needsEntry ? committed.term : commit.ownTerm),
         by: commit.sort.bound ?? term),

@@ -93,7 +93,7 @@ package struct LinearizabilityProperty: FactProperty {
       position: read.position, server: symbols.server(TraceSymbols.clientsName),
       statement: .clientAnswered(read.operation))
     let violation = Finding(
-      property: .linearizability, group: partition.group, clash: .readOfUnwrittenValue, witnesses: [line])
+      property: .linearizability, group: partition.group, values: .readOfUnwrittenValue, witnesses: [line])
     // A write from before the trace may still have been in a log.
     findings.doubt(violation, needing: .everyOperation)
   }
@@ -135,7 +135,7 @@ package struct LinearizabilityProperty: FactProperty {
     }
     var violation = Finding(
       property: .linearizability, group: partition.group,
-      clash: .notLinearizable(partition.key, operations: calls.count),
+      values: .notLinearizable(partition.key, operations: calls.count),
       witnesses: witnesses, firstUnexplained: last?.position)
     violation.readChoice = last.flatMap { ReadChoice($0, in: partition.register) }
     return violation

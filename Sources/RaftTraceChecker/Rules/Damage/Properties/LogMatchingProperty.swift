@@ -71,7 +71,7 @@ struct LogMatchingProperty: FactProperty {
         let entry = LogPosition(term: branch.term, index: start.entry.index)
         return findings.violate(
           Finding(
-            property: .logMatching, group: tree.group, clash: .predecessorsDiffer(entry, other, own),
+            property: .logMatching, group: tree.group, values: .predecessorsDiffer(entry, other, own),
             witnesses: proof + start.proofOfParent))
       }
     }
@@ -122,7 +122,7 @@ struct LogMatchingProperty: FactProperty {
         let first = LogEntry(index: entry.index, term: entry.term, payload: .known(earlier))
         findings.violate(
           Finding(
-            property: .logMatching, group: event.group, clash: .entriesDiffer(position.index, position.term),
+            property: .logMatching, group: event.group, values: .entriesDiffer(position.index, position.term),
             witnesses: [known.payloadLine.witness(of: first), line.witness(of: entry)]))
       }
     }
@@ -142,7 +142,7 @@ struct LogMatchingProperty: FactProperty {
         findings.violate(
           Finding(
             property: .logMatching, group: event.group,
-            clash: .predecessorsDiffer(position, earlier, previous),
+            values: .predecessorsDiffer(position, earlier, previous),
             witnesses: first.proofOfParent + shown.proofOfParent))
       }
     }

@@ -78,7 +78,7 @@ struct StateHashAgreesProperty: FactProperty {
     findings.violate(
       Finding(
         property: .stateHashAgrees, group: event.group,
-        clash: .stateHashesDiffer(index, known.line.value.digest, line.value.digest),
+        values: .stateHashesDiffer(index, known.line.value.digest, line.value.digest),
         witnesses: [known.witness(at: index), shown.witness(at: index)]))
   }
 }

@@ -223,7 +223,7 @@ struct StateMachineSafetyProperty: FactProperty {
       if first.commit.ownTerm == nil || second.commit.ownTerm == nil { findings.tested() }
       guard rival.term != older.term else { continue }
       let other = LogEntry(index: rival.index, term: .known(rival.term))
-      let clash: Clash =
+      let values: Values =
         rival.index > older.index
         ? .differentEntriesCommitted(older.index, other, first.entry)
         : .differentEntriesCommitted(rival.index, first.entry, other)
@@ -231,7 +231,7 @@ struct StateMachineSafetyProperty: FactProperty {
         tree.proof(of: first) + tree.proof(ofEntryAt: older.index, inLogEnding: later)
         + tree.proof(of: second)
       return findings.violate(
-        Finding(property: .stateMachineSafety, group: tree.group, clash: clash, witnesses: proof.uniqued))
+        Finding(property: .stateMachineSafety, group: tree.group, values: values, witnesses: proof.uniqued))
     }
   }
 
@@ -250,7 +250,7 @@ struct StateMachineSafetyProperty: FactProperty {
     let second = isCarried ? now : now.stated
     let violation = Finding(
       property: .stateMachineSafety, group: event.group,
-      clash: .differentEntriesCommitted(entry.index, first.entry, second.entry),
+      values: .differentEntriesCommitted(entry.index, first.entry, second.entry),
       witnesses: first.proof(against: second.entry) + second.proof(against: first.entry))
     findings.violate(violation.assuming(Needs(isCarried: isCarried)))
   }

@@ -80,7 +80,7 @@ struct DeviationTests {
   }
 
   private func violated(_ result: ConformanceResult) -> [String] {
-    result.refutations.map { $0.nearMisses[0].rule.name }
+    result.refutations.map { $0.name }
   }
 
   @Test(

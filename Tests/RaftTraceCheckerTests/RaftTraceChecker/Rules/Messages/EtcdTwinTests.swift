@@ -20,10 +20,10 @@ struct EtcdTwinTests {
       if let folder = ProcessInfo.processInfo.environment["ALARMS"] {
         let text = twin.lines.prefix(Int(first.position.line)).joined(separator: "\n")
         let file =
-          "etcd-\(first.nearMisses[0].rule)-\(name.filter { $0.isLetter || $0.isNumber }).ndjson"
+          "etcd-\(first.name)-\(name.filter { $0.isLetter || $0.isNumber }).ndjson"
         try text.write(toFile: "\(folder)/\(file)", atomically: true, encoding: .utf8)
       }
-      Issue.record("\(name): line \(first.position.line): \(first.shown), \(first.nearMisses)")
+      Issue.record("\(name): line \(first.position.line): \(first.shown), \(first.values)")
     }
   }
 

@@ -81,7 +81,7 @@ import TraceFormat
       func expectNoAlarm(_ form: String) {
         let report = recording.check()
         let found =
-          "\(report.conformance?.departures.first?.nearMisses as Any) \(report.violations.first?.clash as Any)"
+          "\(report.conformance?.departures.first?.values as Any) \(report.violations.first?.values as Any)"
         #expect(report.verdict != .violates && report.deviations.isEmpty, "seed \(seed), \(form): \(found)")
       }
       expectNoAlarm("after each step")

@@ -125,10 +125,10 @@ func expectConforms(
   guard let first = result?.departures.first else { return }
   if let folder = ProcessInfo.processInfo.environment["ALARMS"] {
     let file =
-      "\(folder)/\(first.nearMisses[0].rule)-\(name.filter { $0.isLetter || $0.isNumber }).ndjson"
+      "\(folder)/\(first.name)-\(name.filter { $0.isLetter || $0.isNumber }).ndjson"
     try? Data(run.refutedBeginning().written()).write(to: URL(filePath: file))
   }
   Issue.record(
-    "\(name): \(run.symbols.describe(first.position)): \(first.shown), \(first.nearMisses)",
+    "\(name): \(run.symbols.describe(first.position)): \(first.shown), \(first.values)",
     sourceLocation: location)
 }

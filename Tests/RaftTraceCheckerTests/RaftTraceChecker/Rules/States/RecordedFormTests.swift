@@ -38,7 +38,7 @@ struct RecordedFormTests {
     let result = try run.check()
     let cause = try #require(result.diagnosis.story?.traced)
     #expect(result.verdict == .violates)
-    #expect(cause.fault.rule == fault.rule)
+    #expect(cause.values.rule == fault.rule)
     #expect(run.wrongLines.contains(result.symbols.describe(cause.step.position)))
   }
 
@@ -55,7 +55,7 @@ struct RecordedFormTests {
   ) throws {
     let run = SketchedRun(fault.sketch, as: form)
     let suspicion = try #require(run.check().report.suspicion)
-    #expect(suspicion.recorded?.fault.rule == fault.rule)
+    #expect(suspicion.values.rule == fault.rule)
     let deciding = suspicion.needs
     #expect(Needs.declarable.isSuperset(of: deciding))
     let proven = try run.check(

@@ -140,7 +140,7 @@ struct StateForms {
     return Answer(
       verdict: result.verdict, name: result.diagnosis.story.map(result.report.name),
       properties: Set(result.report.violations.map(\.name)),
-      rule: step?.nearMisses.first?.rule.name, markedLine: marked.map { Int($0.line) })
+      rule: step?.breaches.first?.name, markedLine: marked.map { Int($0.line) })
   }
 
   private static func converted(_ source: ByteSource, _ reading: ReadingOptions) throws -> ByteSource {

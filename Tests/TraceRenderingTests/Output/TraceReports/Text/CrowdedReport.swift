@@ -31,13 +31,13 @@ struct CrowdedReport {
 
   private mutating func violate(_ name: PropertyKind) {
     fixture.violated(name, 20, of: 31)
-    let clash = Clash.leaderLacksCommitted(
+    let values = Values.leaderLacksCommitted(
       leader: servers[0], Term(5), LogEnd(index: .known(LogIndex(6)), term: .known(Term(3))),
       committed: LogIndex(1 << 40), entryTerm: .known(Term(3)), by: Term(4))
     for _ in 0..<20 {
       let witnesses = lines(1 + number(below: 6))
       fixture.violations.append(
-        Finding(property: name, group: TraceSymbols.defaultGroup, clash: clash, witnesses: witnesses))
+        Finding(property: name, group: TraceSymbols.defaultGroup, values: values, witnesses: witnesses))
     }
   }
 
@@ -54,15 +54,17 @@ struct CrowdedReport {
   private mutating func refutation() -> Finding {
     let shown = lines(1)[0]
     let requirements: [Rule] = [.followerCommitBound, .voteIsKept]
-    let nearest = NearMiss(
-      of: Rule.installKeepsWhatFollows, expected: .index(LogIndex(1 << 40)),
+    let nearest = Values.breaks(
+      Rule.installKeepsWhatFollows, expected: .index(LogIndex(1 << 40)),
       found: .index(LogIndex(6)))
-    return Finding(
-      group: TraceSymbols.defaultGroup, step: shown,
-      nearMisses: [nearest]
-        + requirements.map {
-          NearMiss(of: $0, expected: .servers(servers), found: .server(servers[1]))
-        }, causes: lines(900))
+    var refutation = Finding(
+      group: TraceSymbols.defaultGroup, step: shown, values: nearest, causes: lines(900))
+    refutation.furtherBreaches = requirements.map {
+      Finding(
+        group: TraceSymbols.defaultGroup, step: shown,
+        values: .breaks($0, expected: .servers(servers), found: .server(servers[1])), causes: [])
+    }
+    return refutation
   }
 
   private mutating func lines(_ count: Int) -> [Witness] {

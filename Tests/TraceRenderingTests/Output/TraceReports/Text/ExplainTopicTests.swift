@@ -20,7 +20,7 @@ struct ExplainTopicTests {
 
   private static let catalogues: [[String]] = [
     PropertyKind.all.map(\.name), Rule.allCases.map(\.displayName), RaftStep.allCases.map(\.rawValue),
-    ClashSample.all.map(\.clash.name),
+    ValueSample.all.map(\.values.name),
     names(CheckLayer.self), InvariantCatalogue.all.map { $0.name }, MutationCatalogue.all.map { $0.name },
     names(SometimesCondition.self), names(ModelFeature.self), names(TutorialProperty.self),
     TutorialAction.allCases.map(\.name), TutorialModel(.replication).sometimes,

@@ -23,7 +23,7 @@ struct HostileNameTests {
     fixture.violations.append(
       Finding(
         property: .electionSafety, group: fixture.symbols.group(name),
-        clash: .twoLeaders(server, fixture.symbols.server("n1"), Term(5)),
+        values: .twoLeaders(server, fixture.symbols.server("n1"), Term(5)),
         witnesses: [fixture.witness(name, 1, name, .becameLeader(Term(5)))]))
     let text = fixture.text() + fixture.wholeText
     #expect(!text.unicodeScalars.contains { $0 != "\n" && VisibleText.isInvisible($0) })

@@ -25,7 +25,7 @@ private struct SmallTermStepsProperty: FactProperty {
     findings.tested()
     guard term.rawValue + 10 < earlier.term.rawValue else { return }
     findings.violate(
-      .step(.lowersTerm(from: earlier.term, to: term, inRestart: false), by: event.server, in: term),
+      .lowersTerm(from: earlier.term, to: term, inRestart: false),
       at: event, witnesses: [earlier.witness, witness])
   }
 }
@@ -110,13 +110,10 @@ struct OwnPropertyTests {
     copy.consider(trace.events[1], dialect: trace.dialect)
     original.consider(trace.events[2], dialect: trace.dialect)
     let server = trace.id("n1")
-    #expect(
-      copy.finish().violations.map(\.clash) == [
-        .step(.lowersTerm(from: Term(50), to: Term(1), inRestart: false), by: server, in: Term(1))
-      ])
-    #expect(
-      original.finish().violations.map(\.clash) == [
-        .step(.lowersTerm(from: Term(50), to: Term(20), inRestart: false), by: server, in: Term(20))
-      ])
+    let fallsFar = copy.finish().violations
+    let fallsLess = original.finish().violations
+    #expect(fallsFar.map(\.values) == [.lowersTerm(from: Term(50), to: Term(1), inRestart: false)])
+    #expect(fallsLess.map(\.values) == [.lowersTerm(from: Term(50), to: Term(20), inRestart: false)])
+    #expect((fallsFar + fallsLess).map(\.culprit) == [server, server])
   }
 }

@@ -21,7 +21,7 @@ extension ReportFixture {
   private var twoLeaders: Finding {
     Finding(
       property: .electionSafety, group: TraceSymbols.defaultGroup,
-      clash: .twoLeaders(symbols.server("n1"), symbols.server("n3"), Term(1)),
+      values: .twoLeaders(symbols.server("n1"), symbols.server("n3"), Term(1)),
       witnesses: [
         witness("all.ndjson", 21, "n1", .becameLeader(Term(1))),
         witness("all.ndjson", 34, "n3", .becameLeader(Term(1))),
@@ -35,16 +35,17 @@ extension ReportFixture {
     let request = Message(
       source: n3, destination: .known(n2), term: .known(Term(1)),
       body: .requestVoteRequest(RequestVoteRequest(lastLogIndex: .known(.zero), lastLogTerm: .known(.zero))))
-    return Finding(
+    var refutation = Finding(
       group: TraceSymbols.defaultGroup,
       step: Witness(position: position, server: n2, statement: .votedForIs(n3, .known(Term(1)))),
-      nearMisses: [
-        NearMiss(of: .voteIsKept, expected: .server(n1), found: .server(n3)),
-        NearMiss(of: .restartKeepsVote, expected: .server(n1), found: .server(n3)),
-      ],
+      values: .breaks(.voteIsKept, expected: .server(n1), found: .server(n3)),
       causes: [
         witness("all.ndjson", 17, "n2", .voted(candidate: n1, Term(1))),
         witness("all.ndjson", 25, "n2", .received(request)),
       ])
+    var other = refutation
+    other.values = .breaks(.restartKeepsVote, expected: .server(n1), found: .server(n3))
+    refutation.furtherBreaches = [other]
+    return refutation
   }
 }

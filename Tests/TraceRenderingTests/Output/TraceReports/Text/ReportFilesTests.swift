@@ -75,7 +75,7 @@ struct ReportFilesTests {
     fixture.violations = [
       Finding(
         property: .electionSafety, group: TraceSymbols.defaultGroup,
-        clash: .twoLeaders(servers[0], servers[1], Term(3)),
+        values: .twoLeaders(servers[0], servers[1], Term(3)),
         witnesses: servers.enumerated().map { i, server in
           Witness(
             position: fixture.at("logs/100 % <x> & \"y\".log", UInt32(i + 1)), server: server,
@@ -143,7 +143,7 @@ struct ReportFilesTests {
     fixture.violations = [
       Finding(
         property: .electionSafety, group: TraceSymbols.defaultGroup,
-        clash: .twoLeaders(servers[0], servers[1], Term(3)),
+        values: .twoLeaders(servers[0], servers[1], Term(3)),
         witnesses: (1...count).map { fixture.witness("n2.log", $0, "n2", .becameLeader(Term(3))) })
     ]
     let text = ReportSARIF(fixture.report, context: fixture.context, version: "1").text

@@ -107,7 +107,7 @@ extension ReportFixture {
     recovered.votedFor = .known(nil)
     fixture.violations = [
       Finding(
-        property: .electionSafety, group: TraceSymbols.defaultGroup, clash: .twoLeaders(n1, n3, Term(4)),
+        property: .electionSafety, group: TraceSymbols.defaultGroup, values: .twoLeaders(n1, n3, Term(4)),
         witnesses: [
           fixture.witness("n2.log", 118, "n2", .voted(candidate: n1, Term(4))),
           fixture.witness("n2.log", 131, "n2", .started(Recovered(recovered))),

@@ -156,7 +156,7 @@ struct ExtendedRequirementTests {
     let text = ([header] + lines).joined(separator: "\n") + "\n"
     let trace = try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "t.ndjson")])
     let refutations = try #require(trace.check().conformance).departures
-    return refutations.map { "\($0.position.line - 1) \($0.nearMisses[0].rule.name)" }
+    return refutations.map { "\($0.position.line - 1) \($0.name)" }
   }
 
   @Test("Every rule that needs volatile state has a pair of traces")

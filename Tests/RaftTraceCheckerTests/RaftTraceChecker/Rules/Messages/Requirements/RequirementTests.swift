@@ -24,7 +24,7 @@ struct RequirementTests {
     let isHarmless =
       pair.requirement.harm == nil || Self.harmlessForms.contains(pair.requirement)
     #expect(result.refutationCount == (isHarmless ? 0 : 1) && result.deviationCount == (isHarmless ? 1 : 0))
-    #expect(refutation.nearMisses.contains { $0.rule == pair.requirement }, "\(refutation.nearMisses)")
+    #expect(refutation.rules.contains(pair.requirement), "\(refutation.values)")
     #expect(refutation.position == story.trace.events.last?.position)
   }
 
@@ -33,7 +33,7 @@ struct RequirementTests {
     var story = ServerStory()
     pair.conforming(&story)
     let result = try #require(conformance(story.trace))
-    #expect(result.departures.map(\.nearMisses) == [])
+    #expect(result.departures.map(\.rules) == [])
     #expect(result.status == .conforms && result.facts > 0)
   }
 

@@ -1,10 +1,10 @@
 /// Recognizes the faults that the replay and the properties find too, so that each has one wording.
 extension Finding {
   /// Nil if the broken rule is about messages, disks, reads or membership, or if the line has other values.
-  package var fault: RuleFault? {
-    if let recorded { return recorded.fault }
-    guard let miss = nearMisses.first else { return nil }
-    switch (miss.rule, miss.expected, miss.found, shown) {
+  package var fault: Values? {
+    if isRecorded { return values }
+    guard isRefutation else { return nil }
+    switch (rule, expected, found, shown) {
     case (.voteIsKept, _, _, .sent(let message)) where message.body.comesFromLeader: return nil
     case (.voteIsKept, .server(let first?)?, .server(let second?)?, _),
       (.grantNeedsVote, .server(let first?)?, .server(let second?)?, _):
@@ -19,10 +19,8 @@ extension Finding {
 
   /// The term in which the server takes the step; nil if no cited line shows it.
   package var termOfFault: Term? {
-    if let recorded { return recorded.term }
-    if let miss = nearMisses.first, miss.rule == .commitNeedsCurrentTerm,
-      case .term(let own)? = miss.expected
-    {
+    if isRecorded { return term }
+    if rule == .commitNeedsCurrentTerm, case .term(let own)? = expected {
       return own
     }
     let own = [shown] + causes.reversed().filter { $0.server == server }.map(\.statement)
@@ -35,7 +33,7 @@ extension Finding {
     }.first
   }
 
-  private func commit(ofTerm term: Observed<Term>) -> RuleFault? {
+  private func commit(ofTerm term: Observed<Term>) -> Values? {
     shown.commitIndex.map { .commitsOldTerm(LogEntry(index: $0, term: term), isOnEveryVoter: false) }
   }
 }

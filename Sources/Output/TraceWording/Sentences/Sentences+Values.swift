@@ -6,7 +6,7 @@ extension Sentences {
   package func title(of violation: Finding) -> String {
     if let request = violation.malformedRequest {
       let sender = name(request.source)
-      switch violation.clash {
+      switch violation.values {
       case .entryTermAheadOfServer(_, let entryTerm, let term):
         return "\(sender) sent an entry of term \(entryTerm) in a request of term \(term)"
       case .entryTermFalls(_, let entry, let term):
@@ -16,24 +16,24 @@ extension Sentences {
       default: break
       }
     }
-    if case .commitBeyondLog(let server, let commit, let last) = violation.clash,
+    if case .commitBeyondLog(let server, let commit, let last) = violation.values,
       violation.witnesses.showsOnlyCommitIndex
     {
       let end = last == .zero ? "is empty" : "ends at entry \(last)"
       return "\(name(server))'s log \(end), although its commit index is \(commit)"
     }
-    guard case .twoLeaders(let a, let b, let term) = violation.clash,
+    guard case .twoLeaders(let a, let b, let term) = violation.values,
       violation.witnesses.count(where: { $0.statement == .becameLeader(term) }) < 2
-    else { return sentence(violation.clash) }
+    else { return sentence(ofValuesIn: violation) }
     return "\(name(a)) and \(name(b)) both acted as leader in term \(term)"
   }
 
   /// Says which two facts cannot both hold, on one line and without a full stop.
-  package func sentence(_ clash: Clash) -> String {
-    switch clash {
+  package func sentence(ofValuesIn violation: Finding) -> String {
+    switch violation.values {
     case .twoLeaders(let a, let b, let term):
       "\(name(a)) and \(name(b)) were both elected leader in term \(term)"
-    case .step(let fault, let server, let term): sentence(fault, by: server, in: term)
+
     case .voteChanged(let voter, let given, let now, let term):
       "\(name(voter))'s vote in term \(term) changed from \(name(given, from: voter)) "
         + "to \(name(now, from: voter))"
@@ -97,12 +97,13 @@ extension Sentences {
       "no order of \(Numerals.count(operations, "operation"))"
         + (key.map { " on \(phrase($0))" } ?? "") + " explains the results that the clients received"
     case .stall(let stall): stall.warningKind.summary
-    case .brokenRules(let misses): Numerals.list(misses.map { "a server \(deed(breaking: $0.rule))" }, "and")
+    case .breaks: Numerals.list(violation.rules.map { "a server \(deed(breaking: $0))" }, "and")
+    default: sentence(violation.values, by: violation.culprit, in: violation.term)
     }
   }
 
   /// A wrong step with all its values, for a report that has no second sentence for them.
-  private func sentence(_ fault: RuleFault, by server: ServerID, in term: Term) -> String {
+  private func sentence(_ fault: Values, by server: ServerID, in term: Term) -> String {
     switch fault {
     case .forgetsVote(let given, _):
       "\(name(server)) forgot its vote for \(name(given, from: server)) in term \(term)"

@@ -1,13 +1,20 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// A clash, and the sentence it becomes.
-struct ClashSample: Sendable {
-  let clash: Clash
+/// The values of a violation, and the sentence that they become.
+struct ValueSample: Sendable {
+  let violation: Finding
   let sentence: String
 
-  init(_ clash: Clash, _ sentence: String) {
-    self.clash = clash
+  var values: Values { violation.values }
+
+  init(_ values: Values, by server: ServerID = Cast.n1, in term: Term = .zero, _ sentence: String) {
+    let line = Witness(
+      position: SourcePosition(file: FileID(0), line: 1), server: server, statement: .inTerm(term))
+    let isRefutation = if case .breaks = values { true } else { false }
+    violation = Finding(
+      property: isRefutation ? nil : .electionSafety, group: GroupID(0), values: values, witnesses: [line]
+    ).taken(by: server, in: term)
     self.sentence = sentence
   }
 
@@ -16,27 +23,24 @@ struct ClashSample: Sendable {
   private static let elections = [
     Self(.twoLeaders(Cast.n1, Cast.n3, Term(4)), "n1 and n3 were both elected leader in term 4"),
     Self(
-      .step(.votesTwice(first: Cast.n1, second: Cast.n3), by: Cast.n2, in: Term(4)),
+      .votesTwice(first: Cast.n1, second: Cast.n3), by: Cast.n2, in: Term(4),
       "n2 voted for both n1 and n3 in term 4"),
     Self(
-      .step(.votesTwice(first: Cast.n2, second: Cast.n3), by: Cast.n2, in: Term(4)),
+      .votesTwice(first: Cast.n2, second: Cast.n3), by: Cast.n2, in: Term(4),
       "n2 voted for both itself and n3 in term 4"),
     Self(
-      .step(.lowersTerm(from: Term(5), to: Term(4), inRestart: false), by: Cast.n2, in: Term(4)),
+      .lowersTerm(from: Term(5), to: Term(4), inRestart: false), by: Cast.n2, in: Term(4),
       "n2's term fell from 5 to 4"),
     Self(
-      .step(
-        .votesForStaleLog(candidate: Cast.n1, Cast.log(5, 2), own: Cast.log(7, 3)), by: Cast.n2, in: Term(4)),
+      .votesForStaleLog(candidate: Cast.n1, Cast.log(5, 2), own: Cast.log(7, 3)), by: Cast.n2, in: Term(4),
       "n2 voted for n1, whose log ends at entry 5 (term 2), while its own ends at entry 7 (term 3)"),
     Self(
-      .step(
-        .votesForStaleLog(candidate: Cast.n1, Cast.log(nil, 2), own: Cast.log(nil, 3)), by: Cast.n2,
-        in: Term(4)),
+      .votesForStaleLog(candidate: Cast.n1, Cast.log(nil, 2), own: Cast.log(nil, 3)), by: Cast.n2,
+      in: Term(4),
       "n2 voted for n1, whose log ends in term 2, while its own ends in term 3"),
     Self(
-      .step(
-        .votesForStaleLog(candidate: Cast.n1, Cast.log(nil, nil), own: Cast.log(7, 3)), by: Cast.n2,
-        in: Term(4)),
+      .votesForStaleLog(candidate: Cast.n1, Cast.log(nil, nil), own: Cast.log(7, 3)), by: Cast.n2,
+      in: Term(4),
       "n2 voted for n1, whose log is behind its own"),
     Self(
       .campaignWithoutNewTerm(Cast.n1, Term(4)),
@@ -64,7 +68,7 @@ struct ClashSample: Sendable {
       .entryGap(Cast.n2, expected: LogIndex(8), found: LogIndex(9)),
       "n2 appended entry 9, but its next index was 8"),
     Self(
-      .step(.removesAsLeader(LogIndex(7)), by: Cast.n1, in: Term(4)),
+      .removesAsLeader(LogIndex(7)), by: Cast.n1, in: Term(4),
       "n1 truncated its log from index 7 while it was leader in term 4"),
     Self(.entriesDiffer(LogIndex(7), Term(3)), "two different entries have index 7 and term 3"),
     Self(
@@ -74,17 +78,15 @@ struct ClashSample: Sendable {
 
   private static let commits = [
     Self(
-      .step(.lowersCommit(from: LogIndex(7), to: LogIndex(5)), by: Cast.n2, in: Term(4)),
+      .lowersCommit(from: LogIndex(7), to: LogIndex(5)), by: Cast.n2, in: Term(4),
       "n2's commit index fell from 7 to 5"),
     Self(
-      .step(
-        .commitsOldTerm(LogEntry(index: LogIndex(7), term: .known(Term(3))), isOnEveryVoter: false),
-        by: Cast.n1, in: Term(4)),
+      .commitsOldTerm(LogEntry(index: LogIndex(7), term: .known(Term(3))), isOnEveryVoter: false),
+      by: Cast.n1, in: Term(4),
       "n1 committed entry 7, of term 3, as leader of term 4"),
     Self(
-      .step(
-        .commitsOldTerm(LogEntry(index: LogIndex(7), term: .unknown), isOnEveryVoter: false), by: Cast.n1,
-        in: Term(4)),
+      .commitsOldTerm(LogEntry(index: LogIndex(7), term: .unknown), isOnEveryVoter: false), by: Cast.n1,
+      in: Term(4),
       "n1 committed entry 7, of an earlier term, as leader of term 4"),
     Self(
       .commitBeyondLog(Cast.n2, commitIndex: LogIndex(9), lastLogIndex: LogIndex(7)),
@@ -139,18 +141,17 @@ struct ClashSample: Sendable {
       .committedBeyondVerified(Cast.n1, LogIndex(9), Term(4), verified: .zero),
       "n1 committed entry 9 as a follower in term 4, but the leader had not verified any of its log"),
     Self(
-      .step(.fewVotes(.init(supporters: [Cast.n1], shown: [], voterCount: 3)), by: Cast.n1, in: Term(4)),
+      .fewVotes(.init(supporters: [Cast.n1], shown: [], voterCount: 3)), by: Cast.n1, in: Term(4),
       "n1 became leader in term 4 without a quorum: 1 vote from 3 voters"),
     Self(
-      .step(
-        .fewCopies(LogIndex(7), .init(supporters: [Cast.n1, Cast.n2], shown: [], voterCount: 5)), by: Cast.n1,
-        in: Term(4)),
+      .fewCopies(LogIndex(7), .init(supporters: [Cast.n1, Cast.n2], shown: [], voterCount: 5)), by: Cast.n1,
+      in: Term(4),
       "n1, leader in term 4, committed up to index 7 without a quorum: stored by 2 of 5 voters"),
   ]
 
   private static let restarts = [
     Self(
-      .step(.forgetsVote(Cast.n1, inRestart: false), by: Cast.n2, in: Term(4)),
+      .forgetsVote(Cast.n1, inRestart: false), by: Cast.n2, in: Term(4),
       "n2 forgot its vote for n1 in term 4"
     ),
     Self(
@@ -177,12 +178,12 @@ struct ClashSample: Sendable {
       .notLinearizable(nil, operations: 3),
       "no order of 3 operations explains the results that the clients received"),
     Self(
-      .brokenRules([NearMiss(of: .leaderWasCandidate)]), "a server became leader without being a candidate"),
+      .breaks(.leaderWasCandidate), "a server became leader without being a candidate"),
   ]
 }
 
-/// The cases of `Clash` by name; a new case breaks the build here, and the samples' test until it has one.
-enum ClashKind: CaseIterable {
+/// The cases of `Values` by name; a new case breaks the build here, and the samples' test until it has one.
+enum ValueKind: CaseIterable {
   case twoLeaders, twoVotes, voteForgotten, termFell, voteForStaleLog, campaignWithoutNewTerm,
     candidateVotesForOther, logTermNotBelowCampaign, entryTermFalls, entryTermAheadOfServer, entryGap,
     leaderShortensLog, entriesDiffer, predecessorsDiffer, commitFell, commitsOldTerm, commitBeyondLog,
@@ -190,27 +191,27 @@ enum ClashKind: CaseIterable {
     appliedOutOfOrder, stateHashesDiffer, acknowledgedBehindOther, committedBeyondVerified,
     electedWithoutQuorum,
     committedWithoutQuorum, durableTermLost, durableEntriesLost, acknowledgedWriteLost,
-    acknowledgedWriteOverwritten, readOfUnwrittenValue, notLinearizable, brokenRules, stall
+    acknowledgedWriteOverwritten, readOfUnwrittenValue, notLinearizable, wrongStep, stall
 
-  init(_ clash: Clash) {
+  init(_ values: Values) {
     self =
-      switch clash {
+      switch values {
       case .twoLeaders: .twoLeaders
-      case .step(.votesTwice, _, _): .twoVotes
-      case .step(.forgetsVote, _, _), .voteChanged: .voteForgotten
-      case .step(.lowersTerm, _, _): .termFell
-      case .step(.votesForStaleLog, _, _): .voteForStaleLog
+      case .votesTwice: .twoVotes
+      case .forgetsVote, .voteChanged: .voteForgotten
+      case .lowersTerm: .termFell
+      case .votesForStaleLog: .voteForStaleLog
       case .campaignWithoutNewTerm: .campaignWithoutNewTerm
       case .candidateVotesForOther: .candidateVotesForOther
       case .logTermNotBelowCampaign: .logTermNotBelowCampaign
       case .entryTermFalls: .entryTermFalls
       case .entryTermAheadOfServer: .entryTermAheadOfServer
       case .entryGap: .entryGap
-      case .step(.removesAsLeader, _, _): .leaderShortensLog
+      case .removesAsLeader: .leaderShortensLog
       case .entriesDiffer: .entriesDiffer
       case .predecessorsDiffer: .predecessorsDiffer
-      case .step(.lowersCommit, _, _): .commitFell
-      case .step(.commitsOldTerm, _, _): .commitsOldTerm
+      case .lowersCommit: .commitFell
+      case .commitsOldTerm: .commitsOldTerm
       case .commitBeyondLog: .commitBeyondLog
       case .committedEntryLost: .committedEntryLost
       case .leaderLacksCommitted: .leaderLacksCommitted
@@ -220,15 +221,24 @@ enum ClashKind: CaseIterable {
       case .stateHashesDiffer: .stateHashesDiffer
       case .acknowledgedBehindOther: .acknowledgedBehindOther
       case .committedBeyondVerified: .committedBeyondVerified
-      case .step(.fewVotes, _, _): .electedWithoutQuorum
-      case .step(.fewCopies, _, _): .committedWithoutQuorum
+      case .fewVotes: .electedWithoutQuorum
+      case .fewCopies: .committedWithoutQuorum
       case .durableTermLost: .durableTermLost
       case .durableEntriesLost: .durableEntriesLost
       case .acknowledgedWriteLost: .acknowledgedWriteLost
       case .acknowledgedWriteOverwritten: .acknowledgedWriteOverwritten
       case .readOfUnwrittenValue: .readOfUnwrittenValue
       case .notLinearizable: .notLinearizable
-      case .step, .brokenRules: .brokenRules
+      case .breaks, .winsWithStaleLog, .followerLeads, .keepsOffice, .createsInOtherTerm, .keepsConflict,
+        .storesForeignEntry,
+        .storesOtherCommand, .acceptsAfterVote, .removesEntry, .followsEarlierLeader, .forgetsEntry,
+        .lacksEntry, .commitsAhead,
+        .countsLaterTerm, .lowersApplied, .appliesAgain, .disjointQuorums, .leadsWithOutdatedVoters,
+        .commitsOutOfOrder,
+        .appendsAfterSteppingDown, .countsForeignVote, .countsFewVotes, .overstatesMatch, .acknowledgesUnheld,
+        .acceptsFromOldLeader,
+        .changesMembers:
+        .wrongStep
       case .stall: .stall
       }
   }

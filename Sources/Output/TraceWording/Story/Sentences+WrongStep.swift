@@ -15,38 +15,40 @@ package struct TracedWords {
 }
 
 extension Sentences {
-  package func words(for faulty: FaultyStep) -> TracedWords {
-    let (deed, explanation) = FaultWords(faulty, self).parts
-    let answers = faulty.answers.compactMap(sentence)
+  package func words(for faulty: Finding) -> TracedWords {
+    let (deed, explanation) = FaultWords(
+      fault: faulty.values, server: faulty.culprit, term: faulty.term, sentences: self,
+      circumstances: faulty.circumstances
+    ).parts
+    let answers = faulty.circumstances.answers.compactMap(sentence)
     return TracedWords(
-      server: name(faulty.step.server), deed: deed,
+      server: name(faulty.culprit), deed: deed,
       explanation: ([explanation] + answers).joined(separator: " "))
   }
 
   /// The same words for a fault that the replay or a property has found.
-  func words(for fault: RuleFault, by server: ServerID, in term: Term) -> TracedWords {
+  func words(for fault: Values, by server: ServerID, in term: Term) -> TracedWords {
     let (deed, explanation) = FaultWords(fault: fault, server: server, term: term, sentences: self).parts
     return TracedWords(server: name(server), deed: deed, explanation: explanation)
   }
 }
 
 private struct FaultWords {
-  let fault: RuleFault
+  let fault: Values
   let server: ServerID
   let term: Term
   let sentences: Sentences
-  /// The circumstances, if the record of terms has found the step.
-  var faulty: FaultyStep?
+  var circumstances: Circumstances?
 
-  private var seemsRestarted: Bool { faulty?.seemsRestarted == true }
-  private var losesOwnCommit: Bool { faulty?.losesOwnCommit == true }
+  private var seemsRestarted: Bool { circumstances?.seemsRestarted == true }
+  private var losesOwnCommit: Bool { circumstances?.losesOwnCommit == true }
 
   var parts: (deed: String, explanation: String) {
     switch fault {
     case .lowersTerm(let had, let now, inRestart: true):
       ("forgot term \(had) when it restarted", "It went on in term \(now).")
     case .lowersTerm(let had, let now, inRestart: false)
-    where faulty?.answers.contains { $0.habit == .losesUnsentTerm } == true:
+    where circumstances?.answers.contains { $0.habit == .losesUnsentTerm } == true:
       ("lost term \(had)", "It went on in term \(now), as if it had restarted.")
     case .lowersTerm(let had, let now, inRestart: false):
       (
@@ -147,7 +149,7 @@ private struct FaultWords {
       )
     case .forgetsEntry(let own) where losesOwnCommit:
       (
-        "lost entry \(faulty?.indices?.lowerBound ?? own.index) when it restarted",
+        "lost entry \(circumstances?.indices?.lowerBound ?? own.index) when it restarted",
         "It had committed that entry."
       )
     case .forgetsEntry(let own):
@@ -241,6 +243,7 @@ private struct FaultWords {
         "appended an entry of term \(led) after it had stepped down in term \(term)",
         "It made the entry as leader, was interrupted, and did not check its role again."
       )
+    default: ("took a step that no rule of Raft explains", "")
     }
   }
 
@@ -257,19 +260,19 @@ private struct FaultWords {
   }
 
   private func falseAcknowledgement(of index: LogIndex) -> String {
-    guard let holders = faulty?.staleHolders, !holders.isEmpty else { return "" }
+    guard let holders = circumstances?.staleHolders, !holders.isEmpty else { return "" }
     return " \(sentences.names(holders)) had another entry \(index), and may have acknowledged that."
   }
 
   private var secondVote: String {
-    faulty?.laterVote.map { "It then voted for \(name($0)), still in term \(term)." }
+    circumstances?.laterVote.map { "It then voted for \(name($0)), still in term \(term)." }
       ?? "It could then vote again in term \(term)."
   }
 
   /// Of a log that is known only by its end, an earlier entry may be the committed one.
   private func lostEntry(_ own: LogPosition) -> String {
     guard losesOwnCommit else { return entry(own) }
-    return "entry \(faulty?.indices?.lowerBound ?? own.index), which it had committed"
+    return "entry \(circumstances?.indices?.lowerBound ?? own.index), which it had committed"
   }
 
   private func name(_ peer: ServerID) -> String { sentences.name(peer, from: server) }
@@ -282,22 +285,14 @@ private struct FaultWords {
     last.index == .zero ? "was empty" : "ended at \(entry(last))"
   }
 
-  private func needed(_ tally: RuleFault.Tally) -> String { "\(tally.needed) of \(tally.voterCount) voters" }
+  private func needed(_ tally: Values.Tally) -> String { "\(tally.needed) of \(tally.voterCount) voters" }
 
-  private func shown(_ noun: String, _ plural: String, _ tally: RuleFault.Tally) -> String {
+  private func shown(_ noun: String, _ plural: String, _ tally: Values.Tally) -> String {
     let others = tally.shown.filter { $0 != server }
     guard !others.isEmpty else { return "No other voter's \(noun) is shown by then." }
     let countsItself = tally.supporters.contains(server)
     return
       "The trace shows at most the \(others.count == 1 ? noun : plural) of \(sentences.names(others)) by then"
       + (countsItself ? ", apart from its own." : "; its own does not count.")
-  }
-}
-
-extension FaultWords {
-  init(_ faulty: FaultyStep, _ sentences: Sentences) {
-    self.init(
-      fault: faulty.fault, server: faulty.step.server, term: faulty.term, sentences: sentences, faulty: faulty
-    )
   }
 }

@@ -4,7 +4,7 @@ import TraceWording
 
 extension Comparisons {
   /// The values that clash in a wrong step; nil if the fault does not have two.
-  func of(_ fault: RuleFault, in term: Term) -> StoryArgument? {
+  func of(_ fault: Values, in term: Term) -> StoryArgument? {
     switch fault {
     case .lowersTerm(let had, let now, _): return termFalls(from: had, to: now)
     case .lowersCommit(let had, let now): return commitFalls(from: had, to: now)

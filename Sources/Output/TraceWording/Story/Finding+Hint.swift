@@ -1,22 +1,22 @@
 import RaftTraceChecker
 import TraceFormat
 
-extension FaultyStep {
+extension Finding {
   /// The code at which an implementer should look; without messages, a step may have two explanations.
   var hint: String? {
-    switch fault {
+    switch values {
     case .lowersTerm(_, _, inRestart: true), .forgetsVote(_, inRestart: true):
       "Check that the term and the vote are saved before each reply, and loaded."
     case .lowersTerm: "Check where currentTerm is assigned, and that it is saved and loaded."
-    case .forgetsVote where seemsRestarted:
+    case .forgetsVote where circumstances.seemsRestarted:
       "Check that the vote is saved before each reply, and loaded at a start."
     case .forgetsVote: "Check that votedFor is cleared only for a higher term, and is saved."
     case .votesTwice: "Check how the RequestVote handler tests votedFor, and what clears it."
     case .votesForStaleLog: "Check that the RequestVote handler compares last terms, then indices."
     case .winsWithStaleLog: "Check the handlers of RequestVote and its reply, and record every vote."
-    case .fewVotes where fault.hasAlternative:
+    case .fewVotes where values.hasAlternative:
       "Check that votedFor is cleared only for a higher term and is saved, and then which votes a candidate counts."
-    case .followsEarlierLeader where fault.hasAlternative:
+    case .followsEarlierLeader where values.hasAlternative:
       "Check that the AppendEntries handler rejects an earlier term, and that the code which sends AppendEntries tests the role again."
     case .storesOtherCommand(_, _, movesSnapshot: true):
       "Check how many entries the log loses when a snapshot is taken, installed or loaded."
@@ -31,9 +31,9 @@ extension FaultyStep {
     case .acceptsAfterVote, .countsLaterTerm, .followsEarlierLeader:
       "Check that the AppendEntries handler rejects an earlier term."
     case .storesOtherCommand: "Check where AppendEntries puts the entries of a repeated request."
-    case .removesEntry where seemsRestarted:
+    case .removesEntry where circumstances.seemsRestarted:
       "Check that the log is saved before each reply, and loaded at a start."
-    case .removesEntry where losesOwnCommit && !step.statement.changesLog:
+    case .removesEntry where circumstances.losesOwnCommit && !step.statement.changesLog:
       "Check that an old snapshot or AppendEntries request cannot shorten the log. If the server restarted here, check that it saves its log."
     case .removesEntry where step.statement.changesLog:
       "Check that the AppendEntries handler truncates only at a conflict."
@@ -50,10 +50,7 @@ extension FaultyStep {
     case .lowersApplied: "Check that neither an old snapshot nor a late applier replaces lastApplied."
     case .appliesAgain:
       "Check that one thread applies the entries, and that it raises lastApplied under the lock."
-    case .countsForeignVote, .countsFewVotes, .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader,
-      .changesMembers:
-      nil
-    case .disjointQuorums, .commitsOutOfOrder, .appendsAfterSteppingDown: nil
+    default: nil
     }
   }
 }
