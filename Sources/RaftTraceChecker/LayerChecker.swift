@@ -184,7 +184,7 @@ struct LayerChecker {
   }
 
   /// Adds what the events suggest without proving it, and the doubts about the input.
-  mutating func complete(_ ruling: inout Ruling, _ lifetimes: ClusterLifetimes, _ doubts: InputDoubts) {
+  mutating func complete(_ ruling: inout Ruling, _ lifetimes: ClusterLifetimes) {
     ruling.frame.doubtfulServers = stepper.slots.servers.filter(symbols.isDoubtful)
     ruling.frame.serversInSeveralFiles = stepper.slots.serversInSeveralFiles
     ruling.frame.serversInParts = stepper.slots.serversInParts
@@ -194,10 +194,10 @@ struct LayerChecker {
       if let property = doubt.threatenedProperty { ruling.doubtedProperties[property] = doubt.needs.evidence }
     }
     ruling.objectToMixedRuns()
-    ruling.object(by: doubts, lifetimes)
+    ruling.object(by: recording.doubts, lifetimes)
     ruling.object(toFallingTermsIn: stepper.survey.filesOfSeveralRuns(given: recording))
     ruling.considerGuesses(in: stepper.survey.guessedFiles)
-    ruling.considerIgnoredValues(doubts)
+    ruling.considerIgnoredValues(recording.doubts)
     ruling.considerOmittedLines()
     ruling.considerPrintedCommands()
     ruling.consider(promise)

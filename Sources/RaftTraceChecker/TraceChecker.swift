@@ -31,7 +31,6 @@ public struct TraceChecker {
   private var stage: LifetimeStage<DirectSource>
   private var usesStage = false
   private var buffer: [TraceEvent] = []
-  package var doubts = InputDoubts()
 
   /// The descriptions of all properties, in the order of `PropertyKind.all`.
   package static var descriptions: [PropertyDescription] { PropertyKind.all.map { PropertyDescription($0) } }
@@ -62,7 +61,6 @@ public struct TraceChecker {
 
   /// Takes in the events of a batch, which have their lifetimes, with its items.
   package mutating func consider(_ events: [TraceEvent], in batch: some EventSource) {
-    doubts.add(batch.doubts)
     // Going by the indices avoids a copy of each event.
     if proven == nil, events.indices.contains(where: { events[$0].scope != nil }) {
       proven = joined
@@ -169,7 +167,7 @@ public struct TraceChecker {
       ruling.prefer(narrower, lifetimes)
     }
     ruling.assume(.survivor) { lifetimes.groupsWithAssumedSurvivor.contains($0.group) }
-    joined.complete(&ruling, lifetimes, doubts)
+    joined.complete(&ruling, lifetimes)
     return ruling
   }
 }

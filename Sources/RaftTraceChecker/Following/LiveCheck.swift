@@ -67,7 +67,7 @@ package struct LiveCheck {
       var copy = pass
       copy.checker.consider(items: [.declaration(denied: .lastLines)])
       copy.consider(restOf: stage)
-      copy.checker.doubts = input.doubts
+      copy.checker.consider(items: [input.doubts])
       let result = copy.finish(input)
       let news = news(in: result, now: now)
       if !news.isEmpty { input.locateRotatedFiles() }
@@ -81,7 +81,7 @@ package struct LiveCheck {
     while readBatch() {}
     input.locateRotatedFiles()
     pass.consider(restOf: stage)
-    pass.checker.doubts = input.doubts
+    pass.checker.consider(items: [input.doubts])
     let result = pass.finish(input)
     return (news(in: result, now: nil), result)
   }

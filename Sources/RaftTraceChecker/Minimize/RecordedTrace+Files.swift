@@ -28,13 +28,11 @@ extension RecordedTrace {
         whole.dialects[number] = batch.dialect
         whole.lines += events.map { Line($0, input: number) }
       }
-      whole.doubts.add(batch.doubts)
       whole.recording.add(batch.items)
       for source in interrupted {
         if let number = numbers[source] { whole.gaps.append((before: whole.lines.count, input: number)) }
       }
     }
-    prefix?.doubts = whole.doubts
     prefix?.recording = whole.recording
     return (whole, prefix)
   }

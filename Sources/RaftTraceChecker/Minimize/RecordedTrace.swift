@@ -23,8 +23,6 @@ public struct RecordedTrace {
   public var gaps: [(before: Int, input: Int)] = []
   /// Whether it is the result of a minimization.
   public var isMinimized = false
-  /// The doubts that arose during reading, which limit what a check of the whole trace may conclude.
-  var doubts = InputDoubts()
   /// What the input declares, and what its readers have noted; it holds for each part of the trace too.
   package var recording = Recording()
   /// What each check of the trace, or of a part of it, accepts.
@@ -39,6 +37,7 @@ public struct RecordedTrace {
   func emptied(dialects: [SourceDialect]) -> RecordedTrace {
     var result = RecordedTrace(dialects: dialects)
     result.recording = recording
+    result.recording.doubts = InputDoubts()
     result.acceptance = acceptance
     return result
   }
@@ -49,7 +48,6 @@ public struct RecordedTrace {
     var checker = TraceChecker(
       symbols: symbols, layers: layers, catalogue: PropertyKind.all, accepting: acceptance, knowing: recording
     )
-    checker.doubts = doubts
     for gap in feed(&checker) {
       checker.noteGap(dialect: dialects[gap.input], input: gap.input)
     }

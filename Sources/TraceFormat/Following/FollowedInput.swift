@@ -47,7 +47,7 @@ package struct FollowedInput {
     for log in logs where !log.isIdle && !log.hasEnded && needsLines(log) { refill(log) }
     guard var batch = input.readAtOnce(into: &events) else { return nil }
     // A batch would repeat the doubts at every pause of its reader, so only `doubts` reports them.
-    batch.doubts = InputDoubts()
+    batch.items.removeAll { if case .note(.doubts) = $0 { true } else { false } }
     if batch.endsInGap { takeErrors() }
     return batch
   }
@@ -109,8 +109,9 @@ package struct FollowedInput {
   }
 
   /// What limits the verdict so far.
-  package var doubts: InputDoubts {
-    input.files.indices.reduce(into: InputDoubts()) { $0.add(InputDoubts(of: $1, in: input)) }
+  package var doubts: TraceItem {
+    let all = input.files.indices.reduce(into: InputDoubts()) { $0.add(InputDoubts(of: $1, in: input)) }
+    return .note(.doubts(all))
   }
 
   /// Why explicitly named files yielded no events.

@@ -5,7 +5,6 @@ package protocol EventSource {
   var dialect: SourceDialect { get }
   /// The declarations, gaps and notes that come with the events.
   var items: [TraceItem] { get }
-  var doubts: InputDoubts { get }
   /// Whether every event names its process, so that those of killed processes have been dropped.
   var namesProcesses: Bool { get }
 }
@@ -15,7 +14,6 @@ package struct DirectSource: EventSource {
   package let source: Int
   package let dialect: SourceDialect
   package let items: [TraceItem]
-  package var doubts: InputDoubts { InputDoubts() }
   package var namesProcesses: Bool { false }
 
   package init(source: Int = 0, dialect: SourceDialect, items: [TraceItem] = []) {
@@ -86,7 +84,7 @@ package struct LifetimeStage<Batch: EventSource> {
     consider(items: batch.items)
     spans.removeAll(keepingCapacity: true)
     if surveys(batch.dialect) {
-      survey.doubts.add(batch.doubts)
+      for case .note(.doubts(let doubts)) in batch.items { survey.logEnds += doubts.logEnds }
       for i in start..<events.count {
         let isFromServer = !symbols.areClients(events[i].server)
         spans.append(

@@ -35,7 +35,7 @@ package struct LifetimeSurvey {
 
   /// The number of spans so far that begin with a restart without the server's earlier state, or with a forced recovery.
   package private(set) var resetCount = 0
-  var doubts = InputDoubts()
+  var logEnds: [SourcePosition] = []
   private(set) var hasServerLogs = false
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
@@ -153,7 +153,7 @@ package struct LifetimeSurvey {
   ///
   /// - Parameter isFinal: whether no event follows, so that groups which have no new span are decided again too.
   package mutating func decide(isFinal: Bool) {
-    let division = PeriodDivision(doubts: doubts, symbols: symbols)
+    let division = PeriodDivision(logEnds: logEnds, symbols: symbols)
     for id in isFinal ? groups.keys.sorted() : undecidedGroups.sorted() {
       guard var group = groups[id] else { continue }
       let own = group.spans.map { spans[$0] }

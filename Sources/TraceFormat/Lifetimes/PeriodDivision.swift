@@ -22,7 +22,8 @@ struct PeriodDivision {
   /// The nanoseconds by which excerpts of one incident may miss each other, unless the later one begins with a blank start.
   private static let slack: Int64 = 10_000_000_000
 
-  let doubts: InputDoubts
+  /// The first and the last line of each server log.
+  let logEnds: [SourcePosition]
   let symbols: TraceSymbols
 
   /// The periods in order; empty if all logs belong together.
@@ -65,7 +66,7 @@ struct PeriodDivision {
       let mayHaveLifetimes = spans[0].dialect.needs.denies(.oneCluster)
       guard mayHaveLifetimes || !spans[0].dialect.isFromUnknownSystem else { return [] }
       let servers = Dictionary(grouping: spans) { symbols.canonical($0.key.server) }
-      let ends = servers.count == 1 ? doubts.logEnds.filter { symbols.path(of: $0.file) == path } : []
+      let ends = servers.count == 1 ? logEnds.filter { symbols.path(of: $0.file) == path } : []
       return servers.compactMap { log(of: $0.key, $0.value, ends: ends) }
     }.sorted { ($0.times.lowerBound, $0.first.position) < ($1.times.lowerBound, $1.first.position) }
   }

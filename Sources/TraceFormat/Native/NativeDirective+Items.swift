@@ -22,7 +22,7 @@ extension NativeDirective {
 
   private static func all(for note: Note, _ symbols: TraceSymbols) -> [NativeDirective] {
     switch note {
-    case .kind, .behavior, .lifetimes, .uncomparedCommands, .guessed: []
+    case .kind, .behavior, .lifetimes, .uncomparedCommands, .doubts, .guessed: []
     case .unread(let reason): [Self(.unread, [.reason: reason])]
     case .unreadElection(let location): [Self(.unreadElection, [.at: location])]
     case .serverLogs: [Self(.serverLogs)]

@@ -6,7 +6,9 @@ extension InputDoubts {
     self.init()
     let file = input.files[number]
     let source = input.sources[number]
-    if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
+    if file.tally.unreadElectionLines.count > 0 {
+      unread = [UnreadLines(file: file.name, lines: file.tally.unreadElectionLines)]
+    }
     separateScopes = input.aliases.separateScopes
     if file.format.isPrinted {
       considerPrints(file, in: input, trustsGuess: isForConversion || input.options.trustsGuess)
@@ -84,6 +86,6 @@ extension InputDoubts {
   private mutating func note(_ cause: UnreadElectionLines.Cause, at line: Int, of file: String) {
     var lines = UnreadElectionLines()
     lines.add(cause, line: line)
-    if unread.isEmpty { unread = [(file, lines)] }
+    if unread.isEmpty { unread = [UnreadLines(file: file, lines: lines)] }
   }
 }

@@ -310,8 +310,6 @@ public struct TraceInput {
     package internal(set) var endsInGap = false
     /// The declarations, gaps and notes that come with the events.
     package internal(set) var items: [TraceItem] = []
-    /// What limits the verdict; the last batch of each file has it.
-    package internal(set) var doubts = InputDoubts()
     /// The logs of the whole input; its last batch has them.
     var logs: [KeptLog] = []
     /// Whether every event names its process, so that the reader has dropped those of killed processes.
@@ -466,7 +464,8 @@ public struct TraceInput {
     if isUnorderedTrace(next) { symbols.doubtOrder(of: .all, in: symbols.file(files[next].name)) }
     if sources[next].hasEnded {
       batch.items += behaviors(of: next).map(TraceItem.note)
-      batch.doubts = InputDoubts(of: next, in: self)
+      let doubts = InputDoubts(of: next, in: self)
+      if doubts != InputDoubts() { batch.items.append(.note(.doubts(doubts))) }
       files[next].logs = keptLogs(of: next)
       for item in closingItems(of: next, in: batch.dialect) { tell(item, in: &batch) }
       batch.items += InputDoubts(of: next, in: self, isForConversion: true).storedItems

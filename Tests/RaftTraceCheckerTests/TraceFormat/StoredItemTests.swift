@@ -52,7 +52,8 @@ struct StoredItemTests {
     var input = try TraceInput(sources: sources, options: files.options, symbols: symbols)
     var items: Set<TraceItem> = []
     input.forEachBatch { _, batch in items.formUnion(batch.items.map(Self.asStored)) }
-    return items
+    // The doubts are stored as their summary, which is among the other items.
+    return items.filter { if case .note(.doubts) = $0 { false } else { true } }
   }
 
   /// A header cannot say that its kind was only inferred.

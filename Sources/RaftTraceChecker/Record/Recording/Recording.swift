@@ -26,6 +26,8 @@ package struct Recording: Sendable {
   package private(set) var uncomparedCommands = PrintedCommands.Limits()
   /// The first reason for which a recorder has left something out.
   package private(set) var unrecorded: String?
+  /// What limits the conclusions from the whole input; a part of it is checked without them.
+  var doubts = InputDoubts()
 
   package private(set) var test = TestNotes()
   package private(set) var runnerResults = RunnerResults()
@@ -91,6 +93,7 @@ package struct Recording: Sendable {
     case .lifetimes(let decided): lifetimes = decided
     case .runnerResults(let results): runnerResults = results
     case .uncomparedCommands(let limits): uncomparedCommands = limits
+    case .doubts(let noted): doubts.add(noted)
     case .serverLogs: hasServerLogs = true
     case .guessed: hasGuesses = true
     case .unreadSteps: hasUnreadSteps = true
@@ -101,7 +104,7 @@ package struct Recording: Sendable {
     case .test: test.add(note)
     case .voters(let declared): voters = declared
     case .configuration(let configuration, let group): configurations[group] = configuration
-    // `InputDoubts` and `Suspicions` have these.
+    // The `doubts` and `Suspicions` have these.
     case .unread, .unreadElection, .assumedStart: break
     }
   }

@@ -1,7 +1,17 @@
 /// What reading found out about an input that limits the conclusions which a check may draw.
-package struct InputDoubts: Sendable {
+package struct InputDoubts: Hashable, Sendable {
+  package struct UnreadLines: Hashable, Sendable {
+    package let file: String
+    package let lines: UnreadElectionLines
+
+    package init(file: String, lines: UnreadElectionLines) {
+      self.file = file
+      self.lines = lines
+    }
+  }
+
   /// The files with election lines that were dropped or not understood.
-  package var unread: [(file: String, lines: UnreadElectionLines)] = []
+  package var unread: [UnreadLines] = []
   /// The labels of the clusters in the input that are checked separately, if there are several.
   package var separateScopes: [String] = []
   /// The positions in server logs at which the order is in doubt, by the number of each log's first file.

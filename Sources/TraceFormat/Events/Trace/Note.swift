@@ -27,6 +27,8 @@ package enum Note: Hashable, Sendable {
   case ignoredDecrease
   /// What was not compared in printed commands so far. A converted trace lacks their texts, and stores a doubt as `unreadElection`.
   indirect case uncomparedCommands(PrintedCommands.Limits)
+  /// What limits the verdict, once a file has ended. A converted trace stores a summary, as `unreadElection`.
+  indirect case doubts(InputDoubts)
 
   // What the lines suggest
 
@@ -55,7 +57,7 @@ package enum Note: Hashable, Sendable {
     case .voters, .configuration: true
     case .unread, .unreadElection, .unreadSteps, .unrecorded, .skippedLeader, .ignoredDecrease: false
     case .kind, .serverLogs, .behavior, .lifetimes, .uncomparedCommands, .guessed: false
-    case .assumedStart, .mixedRuns, .test, .runnerResults: false
+    case .doubts, .assumedStart, .mixedRuns, .test, .runnerResults: false
     }
   }
 }
