@@ -91,6 +91,15 @@ struct LayerChecker {
     stepper.addGap(in: input, dialect, passingTo: &rules)
   }
 
+  /// Takes in the logs of a model's states, after the last event.
+  mutating func considerWholeLogs() {
+    guard recording.grants(.wholeStates) else { return }
+    stepper.release(to: &rules)
+    for (group, behavior) in recording.behaviors where behavior.resemblesRaft {
+      rules.trees.take(logsOf: behavior, in: group)
+    }
+  }
+
   /// Ends the check, and returns the findings of both layers with the objections that the recording gives rise to.
   mutating func findings() -> Ruling {
     stepper.release(to: &rules)

@@ -5,7 +5,7 @@ struct StepRules: StepConsumer {
   var replay: Replay
   /// Nil if the properties were not requested.
   var properties: PropertySet?
-  private(set) var trees = TreeRecorder()
+  var trees = TreeRecorder()
   var terms = TermRecorder()
   var suspicions = Suspicions()
   private(set) var nameless = NamelessServers()

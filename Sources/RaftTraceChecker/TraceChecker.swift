@@ -121,6 +121,7 @@ public struct TraceChecker {
   ///
   /// - Parameter tellsChapters: whether the report is for a reader.
   package mutating func finishInput(only: [PropertyKind]? = nil, tellsChapters: Bool = false) -> CheckReport {
+    joined.considerWholeLogs()
     var ruling = conclude()
     ruling.considerBehaviors(only: only)
     var report = ruling.report

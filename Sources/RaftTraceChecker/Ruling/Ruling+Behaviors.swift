@@ -17,7 +17,6 @@ extension Ruling {
       let rules = SpecificationRules(index, TermRecord(index))
       objectToUnread(in: behavior, of: group, rules)
       objectToAssumedVoters(of: group, rules)
-      if behavior.resemblesRaft { addViolations(inLogsOf: index) }
       if !behavior.states.isEmpty { blame(in: behavior, of: group, rules, only: only) }
     }
   }
@@ -86,16 +85,6 @@ extension Ruling {
     .leaderHasVotes, .commitNeedsQuorum, .campaignerIsVoter, .changeIsOneStep, .changeWaitsForCommit,
     .changeNeedsOwnCommit, .configurationIsLatest, .removedLeaderStepsDown,
   ]
-
-  private mutating func addViolations(inLogsOf index: BehaviorIndex) {
-    for violation in index.violationsInLogs {
-      guard let i = frame.properties.firstIndex(where: { $0.kind == violation.property }),
-        !standing.contains(where: { $0.property == violation.property })
-      else { continue }
-      frame.properties[i].facts += 1
-      add([violation])
-    }
-  }
 
   /// Chooses the fault that every output tells, and lets the report lead with it.
   private mutating func blame(

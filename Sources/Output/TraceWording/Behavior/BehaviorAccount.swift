@@ -212,13 +212,15 @@ package struct BehaviorAccount {
   package func findings(isBrief: Bool) -> [(label: String, text: String)] {
     guard let wrongStep else { return words.reason }
     let cause = Self.paragraph([words.cause(wrongStep), assumedMembers])
-    var findings = [(label: label(ofCause: wrongStep), text: cause), ("Rule:", words.rule(wrongStep))]
+    let isAboutHeadline = wrongStep.onlyShowsFault && namesOtherGuarantee(wrongStep)
+    let stated = isAboutHeadline ? violation ?? wrongStep : wrongStep
+    var findings = [(label: label(ofCause: wrongStep), text: cause), ("Rule:", words.rule(stated))]
     let result = result(of: wrongStep)
     if let result {
       let clash = isBrief ? "" : ": " + words.sentences.explanation(of: result.violation).headline
       findings.append(("Result:", "State \(result.state) violates \(result.violation.name)\(clash)."))
     }
-    let named = [name, wrongStep.name, result?.violation.name]
+    let named = [name, stated.name, result?.violation.name]
     let violated = report.violations.filter { $0.group == group }
     // The line with the rule already states the property that repeats it.
     let rule = fault?.rule

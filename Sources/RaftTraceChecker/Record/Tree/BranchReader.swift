@@ -159,7 +159,7 @@ struct BranchReader {
 }
 
 extension Candidate {
-  fileprivate mutating func noteOwn(_ shown: ShownEntry) {
+  mutating func noteOwn(_ shown: ShownEntry) {
     let known = firstOwn?.entry.index ?? LogIndex(.max)
     let hasBetterParent =
       firstOwn?.parent == nil || firstOwn?.isParentCarried == true && !shown.isParentCarried

@@ -37,10 +37,6 @@ struct LeaderCompletenessProperty: FactProperty {
   }
 
   func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
-    Self.judge(tree, &findings)
-  }
-
-  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
     let byBound = Dictionary(grouping: tree.commits, by: \.commit.sort.bound)
     var bounds = byBound.keys.compactMap(\.self).sorted()[...]
     var highest: [Commit.Basis: Highest] = [:]
@@ -53,10 +49,9 @@ struct LeaderCompletenessProperty: FactProperty {
       for leader in branch.leaders {
         let earlier = Commit.Basis.allCases.flatMap { highest[$0]?.all ?? [] }
         let older = (byBound[branch.term] ?? []).filter {
-          isInherited($0.commit, by: branch[leader.server], in: branch.term)
+          Self.isInherited($0.commit, by: branch[leader.server], in: branch.term)
         }
-        compare(
-          leader, of: branch, earlier: earlier, older: older.reversed(), tree, &findings)
+        Self.compare(leader, of: branch, earlier: earlier, older: older.reversed(), tree, &findings)
       }
     }
     let isBounded = byBound.keys.contains { $0 != nil } || tree.commits.isEmpty

@@ -58,12 +58,8 @@ struct LogMatchingProperty: FactProperty {
     context.forEachEntry(of: event) { note($0, event, context, &findings) }
   }
 
-  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
-    Self.judge(tree, &findings)
-  }
-
   /// Finds a start of a branch at an entry that has another predecessor elsewhere.
-  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
     for branch in tree.branches where !findings.hasViolation(in: tree.group) {
       for start in branch.starts.reversed() {
         guard let own = start.parent?.term, let (other, proof) = rivalPredecessor(of: start, in: branch)
@@ -77,7 +73,7 @@ struct LogMatchingProperty: FactProperty {
     }
   }
 
-  private static func rivalPredecessor(of start: ShownEntry, in branch: Branch) -> (Term, [Witness])? {
+  private func rivalPredecessor(of start: ShownEntry, in branch: Branch) -> (Term, [Witness])? {
     let index = start.entry.index
     let links = branch.starts + [branch.highestContinuation].compactMap(\.self)
     if let rival = links.first(where: { $0.entry.index == index && $0.parent != start.parent }),

@@ -202,12 +202,8 @@ struct StateMachineSafetyProperty: FactProperty {
     }
   }
 
-  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
-    Self.judge(tree, &findings)
-  }
-
   /// Finds the first committed entry that is not in the log of the next one.
-  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
     guard !findings.hasViolation(in: tree.group) else { return }
     var byEntry: [LogPosition: TreePaths.Committed] = [:]
     for committed in tree.commits {
