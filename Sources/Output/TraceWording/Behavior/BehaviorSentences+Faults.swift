@@ -83,7 +83,7 @@ extension BehaviorSentences {
     case .countsForeignVote, .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader, .changesMembers:
       nil
     default:
-      sentences.deed(of: faulty.values, in: faulty.term) ?? faulty.values.rule.map(sentences.deed(breaking:))
+      sentences.deed(of: faulty.values, in: faulty.term) ?? faulty.values.rule?.deed
     }
   }
 

@@ -5,6 +5,7 @@ extension BrokenRule {
   /// The sentence with the values that break the rule, which begins with the server's name; nil without values.
   var cause: String? {
     ofSixRules ?? ofTerms ?? ofVotes ?? ofLeaderLog ?? ofFollowerLog ?? ofCommits ?? ofStorage ?? ofLeadership
+      ?? rule.usualCause(by: n, expected: refutation.expected, found: refutation.found, name: name)
   }
 
   private var ofSixRules: String? {
@@ -18,7 +19,6 @@ extension BrokenRule {
 
   private var ofTerms: String? {
     switch form {
-    case (.termDoesNotFall, .term(let had)?, .term(let term)?, _): "\(n)'s term fell from \(had) to \(term)."
     case (.termIsExplained, .term(let had)?, .term(let term)?, _) where refutation.missingStep != nil:
       "\(n) went from term \(had) to term \(term)."
     case (.termIsExplained, _, .term(let term)?, _):
@@ -59,12 +59,6 @@ extension BrokenRule {
       "\(n) was a \(role.word) when it claimed to lead\(inTerm)."
     case (.messageOfCurrentTerm, .term(let own)?, .term(let term)?, .voted):
       "\(n) was in term \(own) when it granted a vote for term \(term)."
-    case (.messageOfCurrentTerm, .term(let own)?, .term(let term)?, _):
-      "\(n) was in term \(own) when it sent a message of term \(term)."
-    case (.staleRequestIsRejected, .term(let own)?, .term(let term)?, _):
-      "\(n) accepted a request of term \(term) after it had reached term \(own)."
-    case (.responseOfRequestTerm, .term(let asked)?, .term(let term)?, _):
-      "\(n) accepted a request of term \(asked), but replied with term \(term)."
     case (.requestOfOneTerm, .term(let own)?, .term(let term)?, _):
       if let follower = refutation.follower {
         "\(n) had reached term \(own), but sent its commit index in a request of term \(term). \(name(follower)) accepted it, and so took a later commit for one of that term."
@@ -91,8 +85,6 @@ extension BrokenRule {
       "\(n)'s vote request said that its log \(end(claimed)), although it had acknowledged \(entry(own))."
     case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?, _):
       "\(n)'s vote request said that its log \(end(claimed)), but it \(end(own))."
-    case (.voteIsAsked, .term(let term)?, .term(let asked)?, _):
-      "\(n) voted in term \(term), but the request was for term \(asked)."
     case (.voteIsAsked, .server(let candidate?)?, .server(let asker?)?, _):
       "\(n) voted for \(name(candidate))\(inTerm), but the last vote request came from \(name(asker))."
     case (.voteIsAsked, .server(nil)?, .server(let candidate?)?, _):
@@ -138,14 +130,10 @@ extension BrokenRule {
       "\(n) was a \(role.word) when it proposed a membership change."
     case (.onlyLeaderAppends, _, .role(let role)?, _):
       "\(n) changed its log as a \(role.word), although its term had no leader."
-    case (.entryOfCurrentTerm, .term(let own)?, .term(let term)?, _):
-      "\(n) was leader in term \(own), but appended an entry of term \(term)."
     case (.leaderKeepsLog, .index(let next)?, .index(let index)?, .appended):
       "\(n) overwrote entry \(index) instead of appending at index \(next)."
     case (.leaderKeepsLog, .position(let had)?, .position(let sent)?, .sent):
       "\(n) was elected with a log that \(end(had)), but later sent \(entry(sent))."
-    case (.leaderKeepsLog, .index(let had)?, .index(let last)?, _):
-      "\(n)'s last log index fell from \(had) to \(last)."
     case (.leaderKeepsLog, .position(let had)?, .position(let last)?, _):
       "\(n)'s last log index fell from \(had.index) to \(last.index)."
     case (.entriesSentAreOwn, .index(let next)?, .index(let index)?, _)
@@ -159,8 +147,6 @@ extension BrokenRule {
       "\(n)'s request referred to \(entry(sent)), but its log had \(entry(own))."
     case (.entriesSentAreOwn, _, .position(let sent)?, _):
       "\(n)'s request referred to \(entry(sent)), which is not what its log had at that index."
-    case (.leaderCommitIsOwn, .index(let commit)?, .index(let sent)?, _):
-      "\(n) sent leaderCommit \(sent), but its commit index was \(commit)."
     default: nil
     }
   }
@@ -169,8 +155,6 @@ extension BrokenRule {
     switch form {
     case (.entriesWereSent, _, .index(let last)?, _):
       "\(n) stored entries up to index \(last), but not in answer to a request of its current leader."
-    case (.entriesWereSent, .term(let had)?, .term(let term)?, _):
-      "\(n)'s last entry changed from term \(had) to term \(term)."
     case (.entriesWereSent, .position(let leaders)?, .position(let own)?, _):
       "\(n) stored \(entry(own)), but its leader had \(entry(leaders))."
     case (.entriesWereSent, .index?, .position(let own)?, _):
@@ -186,14 +170,10 @@ extension BrokenRule {
       "\(n) accepted a request that follows entry \(previous.index), although its log \(end(last))."
     case (.acceptNeedsPrevious, .position(let previous)?, _, _):
       "\(n) accepted a request that follows \(entry(previous)), which was not in its log."
-    case (.entriesContiguous, .index(let next)?, .index(let index)?, _):
-      "\(n) appended entry \(index), but its next index was \(next)."
     case (.logAfterAccept, .index(let reach)?, .index(let last)?, _):
       last > reach
         ? "\(n) stored entries up to index \(last), but the request had none after index \(reach)."
         : "\(n) stored entries up to index \(last), which does not match the request."
-    case (.logAfterAccept, .term(let sent)?, .term(let term)?, _):
-      "\(n) had an entry of term \(term) where the request called for one of term \(sent)."
     case (.logAfterAccept, .position(let sent)?, .position(let own)?, _):
       "\(n) acknowledged \(entry(sent)), but its log had \(entry(own))."
     case (.logAfterAccept, nil, .index(let index)?, _):
@@ -202,8 +182,6 @@ extension BrokenRule {
       "\(n) truncated its log from index \(index), but the first conflict was at index \(conflict)."
     case (.truncateOnlyOnConflict, _, .index(let last)?, .logEnd): truncation(from: last.next)
     case (.truncateOnlyOnConflict, _, .index(let index)?, _): truncation(from: index)
-    case (.committedNotTruncated, .index(let commit)?, .index(let index)?, _):
-      "\(n) truncated its log from index \(index), although it had committed up to index \(commit)."
     case (.acknowledgesOnlyVerified, _, .index(let index)?, _) where staleRequestTerm != nil:
       staleRequestTerm.map {
         "\(n) acknowledged entries up to index \(index)\(inTerm), but the last request that it received was of term \($0)."
@@ -242,8 +220,6 @@ extension BrokenRule {
     switch form {
     case (.commitDoesNotFall, .index(let had)?, .index(let index)?, .installedSnapshot):
       "\(n) installed a snapshot up to entry \(index), although it had committed up to entry \(had)."
-    case (.commitDoesNotFall, .index(let had)?, .index(let index)?, _):
-      "\(n)'s commit index fell from \(had) to \(index)."
     case (.commitWithinLog, .index(let last)?, .index(let index)?, _):
       "\(n) raised its commit index to \(index), but its log \(end(last))."
     case (.commitNeedsQuorum, .count(let needed)?, .servers(let holders)?, _):
@@ -252,12 +228,6 @@ extension BrokenRule {
       "\(n) was leader in term \(own), and committed \(committedEntry) of term \(term)."
     case (.commitNeedsCause, _, .index(let index)?, _):
       "\(n) raised its commit index to \(index), but no request of its leader allowed that."
-    case (.followerCommitBound, .index(let bound)?, .index(let index)?, _):
-      "\(n) raised its commit index to \(index), but the requests allowed at most \(bound)."
-    case (.appliedWithinCommit, .index(let commit)?, .index(let index)?, _):
-      "\(n) applied entry \(index), but its commit index was \(commit)."
-    case (.commandIsApplied, .index(let skipped)?, .index(let index)?, _):
-      "\(n) applied entry \(index) without entry \(skipped), which holds a command."
     case (.appliedInOrder, .index(let had)?, .index(let index)?, .appliedThrough):
       index < had
         ? "\(n)'s lastApplied fell from \(had) to \(index)."
@@ -276,8 +246,6 @@ extension BrokenRule {
 
   private var ofStorage: String? {
     switch form {
-    case (.snapshotIsCommitted, .index(let commit)?, .index(let index)?, _):
-      "\(n)'s snapshot went up to entry \(index), but its commit index was \(commit)."
     case (.snapshotIsOwn, .term(let own)?, .term(let term)?, _):
       "\(n)'s snapshot had lastIncludedTerm \(term), but that entry had term \(own) in its log."
     case (.snapshotIsOwn, _, .term(let term)?, _):
@@ -286,14 +254,10 @@ extension BrokenRule {
       "\(n) installed a snapshot up to entry \(index), but its leader sent one up to entry \(sent)."
     case (.installIsExplained, _, .index(let index)?, _):
       "\(n) installed a snapshot up to entry \(index), but not in answer to a request of its current leader."
-    case (.installKeepsWhatFollows, .index(let last)?, .index(let index)?, _):
-      "\(n)'s log went up to entry \(last) and matched the snapshot at entry \(index), but it deleted the rest."
     case (.installKeepsTerm, .position(let sent)?, .position(let own)?, _):
       "\(n) received a snapshot up to \(entry(sent)), but then had term \(own.term) for that entry."
     case (.restartKeepsTerm, .term(let had)?, .term(let term)?, .started):
       "\(n) restarted in term \(term), although it had been in term \(had)."
-    case (.restartKeepsTerm, .term(let had)?, .term(let term)?, _):
-      "\(n) was in term \(had) before the restart, and in term \(term) after it."
     case (.restartKeepsVote, .server(let given?)?, .server(nil)?, .started):
       "\(n) restarted without its vote for \(name(given)), so votedFor was not saved or not loaded."
     case (.restartKeepsVote, .server(let given?)?, .server(nil)?, _):
@@ -325,10 +289,6 @@ extension BrokenRule {
       "\(n) committed its own removal, but remained leader\(inTerm)."
     case (.transferTargetIsCaughtUp, .index(let last)?, .index(let match)?, _):
       "\(n)'s log \(end(last)), but it sent TimeoutNow when it had \(acknowledgements(upTo: match))."
-    case (.transferStopsCommands, _, .server(let target?)?, _):
-      "\(n) appended an entry while it was transferring its leadership to \(name(target))."
-    case (.transferCampaignWasAsked, .term(let own)?, .term(let asked)?, _):
-      "\(n) was in term \(own) when it obeyed a TimeoutNow request of term \(asked)."
     case (.matchWasAcknowledged, .index(let limit)?, .index(let match)?, _):
       "\(n)'s matchIndex for \(follower) was \(match), but in this term it had \(acknowledgements(upTo: limit))."
     case (.matchWithinLog, .index(let last)?, .index(let match)?, _):
@@ -343,12 +303,8 @@ extension BrokenRule {
       "\(n) was leader in term \(own), but its read index was at \(entry(read))."
     case (.readNeedsOwnCommit, .term(let own)?, .index(let index)?, _):
       "\(n) was leader in term \(own), but its read index was still \(index)."
-    case (.readIndexCoversCommit, .index(let commit)?, .index(let index)?, _):
-      "\(n) chose read index \(index), but its commit index was \(commit) when the read arrived."
     case (.readNeedsQuorum, .count(let needed)?, .servers(let servers)?, _):
       "\(n) needed \(Numerals.count(needed, "server")) to confirm its leadership, and could count \(only(servers))."
-    case (.readWaitsForApply, .index(let index)?, .index(let applied)?, _):
-      "\(n) served a read at index \(index) when its lastApplied was \(applied)."
     default: nil
     }
   }

@@ -33,7 +33,6 @@ extension Sentences {
     switch violation.values {
     case .twoLeaders(let a, let b, let term):
       "\(name(a)) and \(name(b)) were both elected leader in term \(term)"
-
     case .voteChanged(let voter, let given, let now, let term):
       "\(name(voter))'s vote in term \(term) changed from \(name(given, from: voter)) "
         + "to \(name(now, from: voter))"
@@ -97,8 +96,15 @@ extension Sentences {
       "no order of \(Numerals.count(operations, "operation"))"
         + (key.map { " on \(phrase($0))" } ?? "") + " explains the results that the clients received"
     case .stall(let stall): stall.warningKind.summary
-    case .breaks: Numerals.list(violation.rules.map { "a server \(deed(breaking: $0))" }, "and")
-    default: sentence(violation.values, by: violation.culprit, in: violation.term)
+    case .breaks: Numerals.list(violation.rules.map { "a server \($0.deed)" }, "and")
+    case .lowersTerm, .forgetsVote, .votesTwice, .votesForStaleLog, .winsWithStaleLog, .fewVotes,
+      .followerLeads, .keepsOffice, .removesAsLeader, .createsInOtherTerm, .keepsConflict,
+      .storesForeignEntry, .storesOtherCommand, .acceptsAfterVote, .removesEntry, .followsEarlierLeader,
+      .forgetsEntry, .lacksEntry, .commitsAhead, .commitsOldTerm, .fewCopies, .countsLaterTerm, .lowersCommit,
+      .lowersApplied, .appliesAgain, .disjointQuorums, .leadsWithOutdatedVoters, .commitsOutOfOrder,
+      .appendsAfterSteppingDown, .countsForeignVote, .countsFewVotes, .overstatesMatch, .acknowledgesUnheld,
+      .acceptsFromOldLeader, .changesMembers:
+      sentence(violation.values, by: violation.culprit, in: violation.term)
     }
   }
 

@@ -31,7 +31,7 @@ extension Sentences {
     let ownDeed = deed(of: faulty.values, in: faulty.term)
     let subject = name(faulty.server) + (isCertain ? "" : " probably")
     return RuleSentences(
-      headline: "\(subject) \(ownDeed ?? deed(breaking: rule))", cause: words(for: faulty).cause,
+      headline: "\(subject) \(ownDeed ?? rule.deed)", cause: words(for: faulty).cause,
       rule: requirement(brokenBy: faulty.values) ?? RuleSentences.rule(rule.sentence, rule.reference))
   }
 
