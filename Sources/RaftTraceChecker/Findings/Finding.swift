@@ -30,7 +30,7 @@ public struct Finding: Hashable, Sendable {
   var listedRule: Rule?
   /// Whether a step of the record can decide a verdict; otherwise the replay judges it, and it only explains damage.
   var bearsOnVerdict = false
-  /// What it takes for granted. In a report, the recording grants so far each of these that is not among the `needs`.
+  /// What it takes for granted; in a report, the recording grants so far each of these that is not among the `needs`.
   package var premises: Needs = []
   /// What it takes for granted, and the recording does not grant; it is then a *doubt*, and no proof.
   package var needs: Needs = []
