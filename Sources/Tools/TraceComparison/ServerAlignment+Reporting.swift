@@ -7,7 +7,7 @@ extension ServerAlignment {
       a: place < events.a.count ? events.a[place] : nil, b: place < events.b.count ? events.b[place] : nil)
     var fields: [FieldDifference] = []
     if let a = numbers.a, let b = numbers.b {
-      fields = agreement.differing(a, b).fields.map { difference($0, a, b) }
+      fields = differences(Sides(a: a, b: b))
     }
     let before = Sides(a: state(.a, before: numbers.a), b: state(.b, before: numbers.b))
     let shown = Sides(a: numbers.a.map { histories.a.event($0) }, b: numbers.b.map { histories.b.event($0) })
@@ -15,7 +15,7 @@ extension ServerAlignment {
     for side in ComparedSide.allCases { if let number = numbers[side] { take(number, side, &after[side]) } }
     result.divergence = ServerDivergence(
       event: shown, fields: fields, stateBefore: before, state: after,
-      differingColumns: differingColumns(after), time: Self.time(after))
+      differingColumns: agreement.differingColumns(after), time: Self.time(after))
   }
 
   private func state(_ side: ComparedSide, before number: Int?) -> ComparedState {
@@ -35,24 +35,15 @@ extension ServerAlignment {
     return LogicalTime(term: Observed(terms.min()), index: Observed(indices.min()))
   }
 
-  private func differingColumns(_ states: Sides<ComparedState>) -> [ComparedColumn] {
-    // All server fields are translated alike, so this bit also serves for the leader.
-    let bit = ComparedField.votedFor.bit
-    func servers(_ side: ComparedSide, _ server: Observed<ServerID?>) -> Observed<UInt64> {
-      server.map { agreement.translations[side].translated($0.word, bit) }
+  private func differences(_ lines: Sides<Int>) -> [FieldDifference] {
+    guard sideOfAction(facingStateIn: lines) != nil else {
+      return agreement.differing(lines.a, lines.b).fields.map { difference($0, lines.a, lines.b) }
     }
-    let a = states.a
-    let b = states.b
-    return ComparedColumn.allCases.filter { column in
-      switch column {
-      case .role: a.role.differs(from: b.role)
-      case .term: Observed(a.shown.term.lowerBound).differs(from: Observed(b.shown.term.lowerBound))
-      case .votedFor: servers(.a, a.votedFor).differs(from: servers(.b, b.votedFor))
-      case .leader: servers(.a, a.leader).differs(from: servers(.b, b.leader))
-      case .log: a.lastLogIndex.differs(from: b.lastLogIndex) || a.lastLogTerm.differs(from: b.lastLogTerm)
-      case .commitIndex: a.commitIndex.differs(from: b.commitIndex)
-      }
+    let stated = agreement.differingState(lines.a, lines.b).subtracting([.log])
+    let entry = agreement.differingEntry(lines).map {
+      FieldDifference(field: .log, values: $0.map(ComparedValue.entry))
     }
+    return stated.fields.map { difference($0, lines.a, lines.b) } + entry.asList
   }
 
   private func difference(_ field: ComparedField, _ a: Int, _ b: Int) -> FieldDifference {
@@ -66,13 +57,16 @@ extension ServerAlignment {
   mutating func reportStretches(from start: Int) {
     let a = events.a
     let b = events.b
-    let agreement = agreement
+    let agrees = { [self] (i: Int, j: Int) in
+      // The first lines differ by what came before them, even if they agree in what they show.
+      (i > start || j > start) && mayBeSameStep(Sides(a: a[i], b: b[j]))
+    }
     // The bounded search is asymmetric, so order the sides by their content and not by which one is A.
     let isMirrored = isAfter(start)
     let alignment =
       isMirrored
-      ? SequenceAlignment(a: start..<b.count, b: start..<a.count) { agreement.agrees(a[$1], b[$0]) }
-      : SequenceAlignment(a: start..<a.count, b: start..<b.count) { agreement.agrees(a[$0], b[$1]) }
+      ? SequenceAlignment(a: start..<b.count, b: start..<a.count) { agrees($1, $0) }
+      : SequenceAlignment(a: start..<a.count, b: start..<b.count, agrees: agrees)
     var stretches = alignment.stretches.map { isMirrored ? Sides(a: $0.b, b: $0.a) : Sides(a: $0.a, b: $0.b) }
     // Events beyond the point where the other side reached the memory limit are not a difference.
     if let last = stretches.last, last.a.upperBound == a.count, last.b.upperBound == b.count,

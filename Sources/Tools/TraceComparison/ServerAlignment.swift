@@ -1,11 +1,11 @@
 import TraceEvents
 
-/// Aligns the events of one server on both sides.
+/// Aligns the steps of one server on both sides.
 struct ServerAlignment {
-  private let options: ComparisonOptions
   let agreement: EventAgreement
   let symbols: Sides<TraceSymbols>
-  /// The numbers of the events that are compared.
+  let uses: LineUses
+  /// The numbers of the events that are compared: the last line of each common step, and then each further line.
   private(set) var events = Sides<[Int]>(a: [], b: [])
   var result: ServerComparison
   private(set) var leftOut: [ComparisonReport.LeftOut] = []
@@ -13,18 +13,18 @@ struct ServerAlignment {
   private(set) var shownFields = Sides<FieldSet>(a: [], b: [])
   /// The fields that some pair of equal events was not compared by.
   private(set) var uncomparedFields: FieldSet = []
-  /// The kinds of the compared events of a side.
+  /// The kinds of a side's events that the other side must have too.
   private(set) var shownEvents = Sides<Set<EventName>>(a: [], b: [])
 
   init(
-    _ pair: HistoryPair, symbols: Sides<TraceSymbols>, translations: Sides<SideTranslation>,
+    _ pair: HistoryPair, of sides: Sides<ComparedTrace>, translations: Sides<SideTranslation>,
     options: ComparisonOptions, fields: FieldSet
   ) {
-    self.symbols = symbols
-    self.options = options
+    symbols = sides.map(\.symbols)
     let blank = ServerHistory(group: GroupID(0), server: ServerID(0))
     agreement = EventAgreement(
       histories: Sides(a: pair.a ?? blank, b: pair.b ?? blank), translations: translations, fields: fields)
+    uses = LineUses(agreement.histories, changedFields: sides.map(\.changedFields), options: options)
     result = ServerComparison(
       server: Sides(a: pair.a?.server, b: pair.b?.server), group: Sides(a: pair.a?.group, b: pair.b?.group),
       eventCount: Sides(a: 0, b: 0))
@@ -35,21 +35,19 @@ struct ServerAlignment {
 
   /// Compares the two histories into `result`; `number` is the server's index in the report.
   mutating func align(number: Int) {
-    choose(number)
+    let common = CommonSteps(agreement, symbols: symbols, uses: uses)
+    for side in ComparedSide.allCases { choose(side, after: common) }
+    noteLeftOut(number)
     result.eventCount = events.map(\.count)
-    let a = events.a
-    let b = events.b
-    var start = 0
-    while start < min(a.count, b.count), agreement.agrees(a[start], b[start]) {
-      uncomparedFields = uncomparedFields.union(agreement.uncompared(a[start], b[start]))
-      start += 1
+    for (a, b) in zip(common.lines.a, common.lines.b) {
+      uncomparedFields = uncomparedFields.union(agreement.uncompared(a, b))
     }
+    if let a = common.lines.a.last, let b = common.lines.b.last {
+      result.lastEqual = Sides(a: histories.a.position(a), b: histories.b.position(b))
+    }
+    let start = common.lines.a.count
     result.equalCount = start
-    if start > 0 {
-      result.lastEqual = Sides(
-        a: histories.a.position(a[start - 1]), b: histories.b.position(b[start - 1]))
-    }
-    guard start < max(a.count, b.count), !isCut(at: start) else { return }
+    guard start < max(events.a.count, events.b.count), !isCut(at: start) else { return }
     reportDivergence(at: start)
     reportStretches(from: start)
   }
@@ -62,36 +60,53 @@ struct ServerAlignment {
       event: result.equalCount < own.count ? own[result.equalCount] : histories[side].count)
   }
 
+  /// Whether two lines after the common steps may be the same step, by what they show themselves.
+  func mayBeSameStep(_ lines: Sides<Int>) -> Bool {
+    guard uses.joinsActions, let side = sideOfAction(facingStateIn: lines) else {
+      return agreement.agrees(lines.a, lines.b)
+    }
+    return agreement.differingState(lines.a, lines.b) == []
+      && agreement.effect(ofActionOn: side, lines) == .isResult
+  }
+
+  /// Nil unless one line is a state, and the other an action that a state may stand for.
+  func sideOfAction(facingStateIn lines: Sides<Int>) -> ComparedSide? {
+    func use(_ side: ComparedSide) -> LineUses.Use { uses[histories[side].shape(lines[side]).name] }
+    return ComparedSide.allCases.first { use($0) == .action && use($0.other) == .state }
+  }
+
   /// Whether a side reached the memory limit here, so that it may have continued like the other.
   private func isCut(at place: Int) -> Bool {
     ComparedSide.allCases.contains { place == events[$0].count && result.isCut[$0] }
   }
 
-  /// Selects the events to compare, and records the kinds that are left out in `leftOut`.
-  private mutating func choose(_ number: Int) {
-    let names = histories.map { history in
-      (0..<history.count).reduce(into: [EventName: Int]()) { $0[history.shape($1).name, default: 0] += 1 }
+  private mutating func choose(_ side: ComparedSide, after common: CommonSteps) {
+    let history = histories[side]
+    let rest = (common.end[side]..<history.count).filter { uses.isCompared(history.shape($0).name) }
+    events[side] = common.lines[side] + rest
+    shownEvents[side] = Set(uses.counts[side].keys.filter { uses[$0] == .line })
+    shownFields[side] = events[side].reduce(history.entryFields) { $0.union(history.record($1).mask) }
+    for column in uses.columns(givenBy: side) {
+      shownFields[side].insert(column.field)
+      if column == .log { shownFields[side] = shownFields[side].union([.lastLogTerm, .log]) }
     }
-    var chosen: Set<EventName> = []
-    // Display names and diagnostics are not part of the run's behavior.
+  }
+
+  /// Records the kinds of events that are not compared line by line.
+  private mutating func noteLeftOut(_ number: Int) {
     for name in EventName.allCases where name != .serverNamed && name != .troubleReported {
-      let count = names.map { $0[name, default: 0] }
-      guard count != Sides(a: 0, b: 0) else { continue }
-      let isOneSided =
-        options.kinds == .shared && ComparedSide.allCases.contains { name.isAbsent(from: names[$0]) }
-      guard isOneSided || options.ignoredEvents.contains(name) else {
-        chosen.insert(name)
-        continue
-      }
-      leftOut.append(
-        ComparisonReport.LeftOut(
-          reason: isOneSided ? .onlyOneSide : .ignored, event: name, server: number, count: count))
+      let count = uses.counts.map { $0[name, default: 0] }
+      guard count != Sides(a: 0, b: 0), let reason = reason(forLeavingOut: name) else { continue }
+      leftOut.append(ComparisonReport.LeftOut(reason: reason, event: name, server: number, count: count))
     }
-    for side in ComparedSide.allCases {
-      let history = histories[side]
-      shownEvents[side] = chosen.filter { names[side][$0] != nil }
-      events[side] = (0..<history.count).filter { chosen.contains(history.shape($0).name) }
-      shownFields[side] = events[side].reduce(history.entryFields) { $0.union(history.record($1).mask) }
+  }
+
+  private func reason(forLeavingOut name: EventName) -> ComparisonReport.LeftOut.Reason? {
+    switch uses[name] {
+    case .line, .state: nil
+    case .action: .shownByStates
+    case .oneSided: .onlyOneSide
+    case .ignored: .ignored
     }
   }
 }

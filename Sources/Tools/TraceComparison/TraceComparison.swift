@@ -1,13 +1,14 @@
-// TraceComparison is the analysis of `diff`. It takes the events of two traces, each as a `ComparedTrace`,
+// TraceComparison is the analysis of `diff`. It takes the steps of two traces, each as a `ComparedTrace`,
 // and hands on a `ComparisonReport`. Start with `TraceComparison`; `ServerPairing` matches the servers of the
-// two sides, and `ServerAlignment` aligns the events of each pair.
+// two sides, and `ServerAlignment` aligns the steps of each pair.
 
 import TraceEvents
 
 /// Compares two traces server by server, in terms of Raft's state and events.
 ///
-///     var a = ComparedTrace(symbols: symbols)
-///     for event in events { a.append(event) }
+///     var steps = ComparedSteps(symbols: symbols)
+///     for event in events { steps.append(event, dialect: dialect, input: 0) }
+///     let a = steps.finish()
 ///     …
 ///     let report = TraceComparison(a: a, b: b).report()
 ///
@@ -39,7 +40,7 @@ package struct TraceComparison {
     report.servers.reserveCapacity(pairs.count)
     for (number, pair) in pairs.enumerated() {
       var server = ServerAlignment(
-        pair, symbols: sides.map(\.symbols), translations: translations, options: options, fields: fields)
+        pair, of: sides, translations: translations, options: options, fields: fields)
       server.align(number: number)
       report.servers.append(server.result)
       report.leftOut += server.leftOut

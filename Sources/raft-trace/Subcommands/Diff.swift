@@ -16,7 +16,7 @@ struct Diff: Subcommand {
         raft-trace diff good.ndjson bad.ndjson -o diff.html
 
       The first trace is called A and the second B. A directory is one trace, with one log per server. Servers are \
-      compared by their events, not by timestamps. A field that only one trace records is not a difference. See \
+      compared by their steps, not by timestamps. A field that only one trace records is not a difference. See \
       Documentation/Diagrams.md.
 
       Exit status: 0 if the traces are the same, 1 if they differ, 2 if there is nothing to compare. \
@@ -108,7 +108,7 @@ struct Diff: Subcommand {
 
   @Option(
     help:
-      "Which kinds of events to compare. all counts a kind that only one trace records as a difference. shared ignores such kinds. auto means all if both traces have the same format, and shared otherwise."
+      "Which kinds of events to compare. all counts a kind that only one trace records as a difference. shared ignores such kinds. auto means shared if the formats differ or only one trace records actions, and all otherwise."
   )
   var kinds: Kinds = .auto
 
@@ -178,11 +178,12 @@ struct Diff: Subcommand {
 
   private func comparisonOptions(_ a: ComparedInput, _ b: ComparedInput) throws -> ComparisonOptions {
     var options = ComparisonOptions()
+    let recordAlike = a.formats == b.formats && a.trace.recordsActions == b.trace.recordsActions
     options.kinds =
       switch kinds {
       case .all: .all
       case .shared: .shared
-      case .auto: a.formats == b.formats ? .all : .shared
+      case .auto: recordAlike ? .all : .shared
       }
     options.payloads =
       switch payloads {
@@ -230,11 +231,11 @@ private struct ComparedInput {
     self.files = files
     let rereadable = isShown ? try RereadableFiles(files.files.paths) : nil
     let symbols = TraceSymbols()
-    var trace = ComparedTrace(symbols: symbols)
+    var steps = ComparedSteps(symbols: symbols)
     let input = try files.read(rereadable, symbols: symbols) { events, batch in
-      for event in events { trace.append(event, dialect: batch.dialect) }
+      for event in events { steps.append(event, dialect: batch.dialect, input: batch.source) }
     }
-    self.trace = trace
+    trace = steps.finish()
     if input.hasGuesses { Console.say("raft-trace: \(InputAccount.guessNotice)") }
     context = ReportContext(symbols: symbols, inputs: input.files.map(ReportContext.Input.init))
     wasReadToEnd = input.wasReadToEnd

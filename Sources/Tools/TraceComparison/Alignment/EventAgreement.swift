@@ -25,6 +25,12 @@ struct EventAgreement {
     return result
   }
 
+  /// The fields of the server's state in which two events of any shapes differ.
+  func differingState(_ a: Int, _ b: Int) -> FieldSet {
+    let all = differing(histories.a.record(a), histories.b.record(b), all: true)
+    return all.intersection(FieldSet.observation.union(.volatile))
+  }
+
   /// The fields that were not compared in two events that agree, because only one shows them, or at another moment.
   func uncompared(_ a: Int, _ b: Int) -> FieldSet {
     let left = histories.a.record(a)

@@ -1,6 +1,6 @@
 package import TraceEvents
 
-/// One side of a comparison: the events of each of its servers, kept in memory.
+/// One side of a comparison: the steps of each of its servers, kept in memory.
 ///
 /// An event takes about 100 bytes, and each new entry of a listed log about 40. Events beyond `wordMaximum` words are counted and reported, but not compared.
 package struct ComparedTrace {
@@ -11,6 +11,10 @@ package struct ComparedTrace {
   /// The number of events read, and how many of them exceeded the memory limit.
   package private(set) var eventCount = 0
   package private(set) var eventsWithoutRoom = 0
+  /// Whether a line records an action; a source without one is probably unable to.
+  package private(set) var recordsActions = false
+  /// The fields of a state that its actions change.
+  private(set) var changedFields: FieldSet = []
   var histories: [ServerHistory] = []
   private(set) var payloads = PayloadSample()
   /// The index in `histories`, keyed by the group (high 32 bits) and the server.
@@ -24,12 +28,11 @@ package struct ComparedTrace {
     self.wordMaximum = wordMaximum
   }
 
-  /// Takes the next event; those of one server come in the order of its lines.
-  package mutating func append(_ event: TraceEvent) { append(event, dialect: SourceDialect()) }
-
-  /// Takes the next event with the dialect of its source, which decides whether a state may have changed between two lines.
+  /// Takes the line of the next step with the dialect of its source, which decides whether a state may have changed between two lines.
   package mutating func append(_ event: TraceEvent, dialect: SourceDialect) {
     eventCount += 1
+    if !event.name.belongsToStates { recordsActions = true }
+    if let field = event.name.resultField { changedFields.insert(field) }
     let number = history(of: event.server, in: event.group)
     guard wordCount < wordMaximum else {
       histories[number].cut()

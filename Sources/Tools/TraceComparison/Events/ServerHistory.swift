@@ -14,6 +14,8 @@ struct ServerHistory {
   private var volatileSize = 0
   /// The fields that the entries of its events show.
   private(set) var entryFields: FieldSet = []
+  /// The fields that its states show.
+  private(set) var statedFields: FieldSet = []
   /// The dialect of the latest event.
   var dialect = SourceDialect()
   /// The declarations of steps that are always logged, by the number of the event; they are not compared.
@@ -77,6 +79,7 @@ struct ServerHistory {
     if let state = event.volatileState { keep(state, &taker) }
     if event.position.state > 0 { taker.take(UInt64(event.position.state), as: .state) }
     if !event.alwaysLogs.isEmpty { declarations[count] = event.alwaysLogs }
+    if event.name == .observed { statedFields = statedFields.union(taker.mask) }
     starts.append(words.count)
     let before: UInt64 = observation.moment == .before ? 1 : 0
     words.append(

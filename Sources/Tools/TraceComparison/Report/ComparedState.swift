@@ -33,6 +33,22 @@ package struct ComparedState: Hashable, Sendable {
     hasher.combine(incarnation)
   }
 
+  var seeksOffice: Bool { role == .known(.candidate) || role == .known(.leader) }
+
+  func knows(_ column: ComparedColumn) -> Bool {
+    switch column {
+    case .role: role.isKnown
+    case .term: term.isKnown
+    case .votedFor: votedFor.isKnown
+    case .leader: leader.isKnown
+    case .log: lastLogIndex.isKnown
+    case .commitIndex: commitIndex.isKnown
+    }
+  }
+
+  /// The entry that the lines have shown last at an index.
+  func entry(at index: LogIndex) -> LogEntry { log.shown[index] }
+
   mutating func take(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols?) {
     shown.follow(event, with: &log, dialect: dialect, symbols: symbols)
     guard event.kind == .start else { return }

@@ -38,11 +38,13 @@ package struct ComparisonReport: Sendable {
 
   package init() {}
 
-  /// Events of one kind at one server that were not compared.
+  /// Events of one kind at one server that were not compared line by line.
   package struct LeftOut: Hashable, Sendable {
     package enum Reason: String, Sendable {
       /// The other side shows none of these at this server.
       case onlyOneSide
+      /// The other side shows only their results, in its states, and those were compared.
+      case shownByStates
       case ignored
     }
 

@@ -16,9 +16,9 @@ extension TestTrace {
   }
 
   private func side(_ wordMaximum: Int) -> ComparedTrace {
-    var side = ComparedTrace(symbols: symbols, wordMaximum: wordMaximum)
-    for line in lines { side.append(line.event) }
-    return side
+    var steps = ComparedSteps(symbols: symbols, wordMaximum: wordMaximum)
+    for line in lines { steps.append(line.event, dialect: line.dialect, input: line.input) }
+    return steps.finish()
   }
 
   /// The same lines merged another way: those of one server keep their order.

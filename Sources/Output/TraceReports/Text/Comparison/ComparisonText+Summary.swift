@@ -35,6 +35,7 @@ extension ComparisonText {
   private func writeLeftOut(to page: inout TextPage) {
     for (reason, words) in [
       (ComparisonReport.LeftOut.Reason.onlyOneSide, "Not compared, because only one trace records them:"),
+      (.shownByStates, "Compared by their results, because the other trace records states instead:"),
       (.ignored, "Ignored with --ignore:"),
     ] {
       let all = report.leftOut.filter { $0.reason == reason }

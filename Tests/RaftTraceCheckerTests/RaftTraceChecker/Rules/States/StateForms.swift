@@ -155,7 +155,19 @@ struct StateForms {
     return ByteSource(bytes: writer?.takeBytes() ?? [], name: "converted.ndjson")
   }
 
-  private func lines(as form: Form) -> [String] {
+  /// A native trace in which each line has one action, and no other value than the term.
+  var actions: [String] {
+    var latest: [String: State] = [:]
+    return states.flatMap { state in
+      let earlier = latest.updateValue(state, forKey: state.server)
+      guard let earlier, !state.isStart, earlier.snapshotIndex == state.snapshotIndex else {
+        return [state.whole]
+      }
+      return state.allActions(after: earlier)
+    }
+  }
+
+  func lines(as form: Form) -> [String] {
     var latest: [String: State] = [:]
     return states.map { state in
       let earlier = latest.updateValue(state, forKey: state.server)
@@ -221,6 +233,23 @@ extension StateForms.State {
     }
     if commit > earlier.commit { events.append(#""committed","index":\#(commit)"#) }
     return events.map { #"{"server":"\#(server)","event":\#($0),"after":{"currentTerm":\#(term)}}"# }
+  }
+
+  fileprivate func allActions(after earlier: Self) -> [String] {
+    let kept = zip(earlier.log, log).prefix { $0 == $1 }.count
+    var events: [String] = []
+    if let vote, vote != server, vote == earlier.vote, term > earlier.term {
+      events.append(#""voteGranted","candidate":"\#(vote)","term":\#(term)"#)
+    }
+    if kept < earlier.log.count { events.append(#""logTruncated","index":\#(snapshotIndex + kept + 1)"#) }
+    for place in log.indices.dropFirst(kept) {
+      events.append(
+        #""entriesAppended","entries":[{"index":\#(snapshotIndex + place + 1),"term":\#(log[place])}]"#)
+    }
+    let others = actions(after: earlier)
+    let commits = others.filter { $0.contains("committed") }
+    return others.dropLast(commits.count) + events.map { #"{"server":"\#(server)","event":\#($0)}"# }
+      + commits
   }
 
   fileprivate func change(from earlier: [Int]) -> String {

@@ -36,9 +36,9 @@ struct ComparisonJSONTests {
   }
 
   private static func side(_ trace: TestTrace) -> ComparedTrace {
-    var side = ComparedTrace(symbols: trace.symbols)
-    for line in trace.lines { side.append(line.event) }
-    return side
+    var steps = ComparedSteps(symbols: trace.symbols)
+    for line in trace.lines { steps.append(line.event, dialect: line.dialect, input: line.input) }
+    return steps.finish()
   }
 
   private static func context(_ trace: TestTrace) -> ReportContext {
