@@ -11,8 +11,15 @@ extension Finding {
     if case .breaks(_, _, _, let follower) = values { follower } else { nil }
   }
 
+  /// The values of a refutation, unless they are only the two that a rule compares.
+  package var fault: Values? {
+    if !isRecorded, case .breaks = values { return nil }
+    return isRefutation ? values : nil
+  }
+
   private var comparedValues: (expected: ReplayValue?, found: ReplayValue?) {
-    guard isRefutation, rule == ruleOfValues else { return (nil, nil) }
+    let keepsRule = rule == ruleOfValues || rule == .grantNeedsVote
+    guard isRefutation, keepsRule else { return (nil, nil) }
     switch values {
     case .breaks(_, let expected, let found, _): return (expected, found)
     case .forgetsVote(let candidate, _): return (.server(candidate), .server(nil))
@@ -25,6 +32,8 @@ extension Finding {
       return (own.position.map { .position($0) }, theirs.position.map { .position($0) })
     case .fewVotes(let tally), .fewCopies(_, let tally):
       return (.count(tally.needed), .servers(tally.supporters))
+    case .removesAsLeader(let index) where shown == .truncated(from: index):
+      return (circumstances.indices.map { .index($0.upperBound) }, .index(index.previous))
     case .keepsOffice: return (.role(.follower), .role(.leader))
     case .keepsConflict(let own, let term?):
       return (.position(LogPosition(term: term, index: own.index)), .term(own.term))

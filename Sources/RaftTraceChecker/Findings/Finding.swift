@@ -87,6 +87,9 @@ public struct Finding: Hashable, Sendable {
   /// The server that has taken the wrong step.
   package var culprit: ServerID { actor ?? server }
 
+  /// The term of the wrong step; nil if no cited line shows it.
+  package var termOfStep: Term? { isRecorded || actor != nil ? term : nil }
+
   /// Whether two violations say the same, whichever lines show it.
   package func hasValues(of other: Finding) -> Bool {
     values == other.values && actor == other.actor && term == other.term

@@ -9,7 +9,7 @@ extension BrokenRule {
   }
 
   private var ofSixRules: String? {
-    guard let fault = refutation.fault, let term = refutation.termOfFault else { return nil }
+    guard let fault = refutation.fault, let term = refutation.termOfStep else { return nil }
     return sentences.words(for: fault, by: refutation.server, in: term).cause
   }
 
@@ -95,9 +95,6 @@ extension BrokenRule {
       "\(n) voted for \(name(given)), but its votedFor was empty later in the same term."
     case (.voteIsKept, .server(let given?)?, _, .sent(let message)) where message.body.comesFromLeader:
       "\(n) voted for \(name(given))\(inTerm), and then acted as the leader of that term."
-    case (.voteIsKept, .server(let given?)?, .server(let other?)?, _),
-      (.grantNeedsVote, .server(let given?)?, .server(let other?)?, _):
-      "\(n)'s vote changed from \(name(given)) to \(name(other)), and no cited line shows its term."
     case (.voteLogUpToDate, .position(let own)?, .position(let theirs)?, _):
       "\(n) had stored \(entry(own)), but voted for \(peer ?? "a candidate"), whose log \(end(theirs))."
     case (.leaderHasVotes, .count(let needed)?, .servers(let voters)?, _): tally(voters, needed)

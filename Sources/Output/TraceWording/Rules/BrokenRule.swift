@@ -20,7 +20,7 @@ struct BrokenRule {
   var n: String { sentences.name(refutation.server) }
 
   var headline: String {
-    let deed = refutation.fault.flatMap { sentences.deed(of: $0, in: refutation.termOfFault) }
+    let deed = refutation.fault.flatMap { sentences.deed(of: $0, in: refutation.termOfStep) }
     return deed.map { "\(n) \($0)" } ?? specialHeadline
       ?? sentences.headline(rule, by: refutation.server)
   }
@@ -51,8 +51,6 @@ struct BrokenRule {
       refutation.shownTerm.map { sentences.forgottenVote(of: refutation.server, in: $0) }
     case (.voteIsKept, _, .server?, .sent(let message)) where message.body.comesFromLeader:
       "\(n) acted as leader of a term in which it had voted for another server"
-    case (.voteIsKept, _, .server?, _), (.voteIsKept, _, _, .voted), (.grantNeedsVote, _, _, _):
-      refutation.shownTerm.map { sentences.secondVote(of: refutation.server, in: $0) }
     case (.higherTermIsAdopted, _, .role?, _): "\(n) did not step down when it saw a higher term"
     case (.candidateRaisesTerm, .term(let next)?, .term(let term)?, _) where term > next:
       "\(n) skipped a term when it started an election"

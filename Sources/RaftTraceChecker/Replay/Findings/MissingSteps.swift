@@ -9,8 +9,12 @@ struct MissingSteps: StepReader {
     _ shown: Statement, _ miss: Values, as gravity: Gravity = .ofRule, lacking missing: MissingStep,
     because causes: [Witness?]
   ) {
-    if isComplete { return recorder.refute(shown, [miss], as: gravity, because: causes) }
-    var refutation = Finding(of: event, shown, miss, causes: causes.compactMap(\.self)).weighed(as: gravity)
+    reject(recorder.directFinding(shown, miss, as: gravity, because: causes), lacking: missing)
+  }
+
+  func reject(_ found: PendingRefutation, lacking missing: MissingStep) {
+    if isComplete { return recorder.record(found) }
+    var refutation = found.refutation
     refutation.missingStep = missing
     implied.allowForUnloggedTerm()
     implied.allowForUnloggedVote()

@@ -72,6 +72,13 @@ struct PendingRefutation {
     dialectParameter = refutation.rule?.dialectParameter
   }
 
+  /// Says in which term the server takes the step, if a cited line shows it.
+  func taken(in term: Term?) -> PendingRefutation {
+    var finding = self
+    if let term { finding.refutation = refutation.taken(by: refutation.server, in: term) }
+    return finding
+  }
+
   /// Adds the message on which the server probably acted.
   func triggered(by message: Witness?) -> PendingRefutation {
     var finding = self

@@ -37,9 +37,9 @@ struct Recorder: StepReader {
   }
 
   /// A finding that rests on the state at its line.
-  func directFinding(_ shown: Statement, _ miss: Values, as gravity: Gravity, because causes: [Witness?])
-    -> PendingRefutation
-  {
+  func directFinding(
+    _ shown: Statement, _ miss: Values, as gravity: Gravity = .ofRule, because causes: [Witness?]
+  ) -> PendingRefutation {
     let refutation = Finding(of: event, shown, miss, causes: causes.compactMap(\.self).uniqued)
     return PendingRefutation(refutation: refutation.weighed(as: gravity), isDirect: true)
   }

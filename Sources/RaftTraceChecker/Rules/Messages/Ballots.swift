@@ -9,12 +9,15 @@ struct Ballots: StepReader {
   /// Takes in a response that grants the vote of the server's current term.
   func grant(to candidate: ServerID) {
     guard case .known(let vote) = implied.vote, let term = implied.term, vote != candidate else { return }
-    guard vote != nil else {
+    guard let vote else {
       return cast(Ballot(term: term, candidate: candidate), .voted(candidate: candidate, term))
     }
     if OneVote.judge(vote: candidate, after: vote) == .contradicted {
-      let miss = Values.breaks(.grantNeedsVote, expected: .server(vote), found: .server(candidate))
-      recorder.refute(sentStatement, miss, because: process.lastLines.vote, process.handling.receipt)
+      var found = recorder.directFinding(
+        sentStatement, .votesTwice(first: vote, second: candidate),
+        because: [process.lastLines.vote, process.handling.receipt])
+      found.refutation.listedRule = .grantNeedsVote
+      recorder.record(found.taken(in: term))
     }
     implied.cast(Ballot(term: term, candidate: candidate))
   }
@@ -44,8 +47,8 @@ struct Ballots: StepReader {
     guard known.term == ballot.term, let given = known.candidate,
       let miss = missOfChange(from: given, to: ballot.candidate)
     else { return }
-    MissingSteps(step: step).reject(
-      statement, miss, lacking: missing, because: [process.lastLines.vote, request])
+    let found = recorder.directFinding(statement, miss, because: [process.lastLines.vote, request])
+    MissingSteps(step: step).reject(found.taken(in: ballot.term), lacking: missing)
     if implied.isExact { lasting.promises[ballot.term]?.isBroken = true }
   }
 
@@ -53,9 +56,11 @@ struct Ballots: StepReader {
     Values.breaks(.voteIsAsked, expected: expected, found: .server(candidate))
   }
 
-  func missOfChange(from given: ServerID, to other: ServerID?) -> Values? {
+  /// - Parameter leads: whether a leader's request implies the other vote, and no line gives it.
+  func missOfChange(from given: ServerID, to other: ServerID?, leads: Bool = false) -> Values? {
     let support = OneVote.judge(vote: other.map { symbols.canonical($0) }, after: symbols.canonical(given))
     guard support == .contradicted else { return nil }
+    if let other, !leads { return .votesTwice(first: given, second: other) }
     return Values.breaks(.voteIsKept, expected: .server(given), found: .server(other))
   }
 

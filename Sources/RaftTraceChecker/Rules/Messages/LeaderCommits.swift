@@ -21,7 +21,8 @@ struct LeaderCommits: StepReader {
     let entryTerm = process.ownLog.knownTerm(at: commit)
     let showsReplies = dialect.showsMessages || group.showsAcknowledgements
     if showsReplies, LeaderCommit.judge(entryTerm: entryTerm, in: term) == .contradicted {
-      recorder.refute(shown, [OlderEntries.missOfEntryTerm(entryTerm, term)], because: causes)
+      let miss = OlderEntries.missOfCommit(commit, of: entryTerm, in: term)
+      recorder.record(recorder.directFinding(shown, miss, because: causes).taken(in: term))
     }
     let earlier = prior.configuration ?? implied.configuration ?? configurations.declared
     let known = [earlier, state.configuration.value].compactMap(\.self)
@@ -84,12 +85,9 @@ struct LeaderCommits: StepReader {
       recorder.record(found.triggered(by: uncountedReply(for: commit, k)).provided(isNew))
     } else if olderEntries.isFromEarlierTerm(commit, k) {
       let entryTerm = campaign.lastOlder.flatMap { $0.index == commit ? $0.term : nil }
-      let fault = Values.commitsOldTerm(
-        LogEntry(index: commit, term: Observed(entryTerm)), isOnEveryVoter: false)
-      let found = recorder.finding(
-        shown(), OlderEntries.missOfEntryTerm(entryTerm, campaign.term), because: causes
-      )
-      .violating(fault, in: campaign.term)
+      let miss = OlderEntries.missOfCommit(commit, of: entryTerm, in: campaign.term)
+      let found = recorder.finding(shown(), miss, because: causes).taken(in: campaign.term)
+        .violating(miss, in: campaign.term)
       recorder.recordUnlessAlone(
         found.triggered(by: process.inputs.lastReply?.receipt).provided(isNew), in: campaign.term)
     }

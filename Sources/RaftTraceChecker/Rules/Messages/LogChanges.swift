@@ -103,12 +103,7 @@ struct LogChanges: StepReader {
     if followsEachStep || Roles(step: step).roleBeforeEffects != nil { recorder.tested() }
     let isLeaders = Roles(step: step).roleBeforeEffects == .leader
     if !isRollback, isLeaders, LeadersEntries.removalByLeader == .contradicted {
-      let miss = LeaderLog.missOfRemoval(
-        expected: process.ownLog.last.map { .index($0) },
-        found: followsEachStep ? .index(index.previous) : nil)
-      MissingSteps(step: step).reject(
-        .truncated(from: index), miss, lacking: MissingStep(.becomeFollower),
-        because: [process.lastLines.role, process.handling.receipt])
+      rejectTruncationByLeader(from: index)
     } else if !isRollback, !isLeaders, followsEachStep, let miss = missOfTruncation(from: index) {
       let isRefuted = process.handling.pending?.refutesEntries(from: index, in: process.ownLog) == true
       let gravity = Gravity(isHarmless: isRefuted && miss.rule == .truncateOnlyOnConflict)
@@ -121,6 +116,15 @@ struct LogChanges: StepReader {
       process.handling.pending?.rollBack(to: index.previous)
     }
     process.ownLog.setEnd(index.previous)
+  }
+
+  private func rejectTruncationByLeader(from index: LogIndex) {
+    let office = process.lastLines.role
+    var found = recorder.directFinding(
+      .truncated(from: index), .removesAsLeader(index), because: [office, process.handling.receipt])
+    if let last = process.ownLog.last, last >= index { found.refutation.circumstances.indices = index...last }
+    MissingSteps(step: step).reject(
+      found.taken(in: office?.statement.ownTerm), lacking: MissingStep(.becomeFollower))
   }
 
   private func missOfTruncation(from index: LogIndex) -> Values? {

@@ -8,8 +8,12 @@ import SafetyRules
 struct OlderEntries: StepReader {
   let step: ReplayedStep
 
-  static func missOfEntryTerm(_ entryTerm: Term?, _ term: Term) -> Values {
-    Values.breaks(.commitNeedsCurrentTerm, expected: .term(term), found: entryTerm.map { .term($0) })
+  /// The failed requirement if the leader of a term commits an entry of another.
+  static func missOfCommit(_ index: LogIndex, of entryTerm: Term?, in term: Term) -> Values {
+    if let entryTerm, entryTerm > term {
+      return .breaks(.commitNeedsCurrentTerm, expected: .term(term), found: .term(entryTerm))
+    }
+    return .commitsOldTerm(LogEntry(index: index, term: Observed(entryTerm)), isOnEveryVoter: false)
   }
 
   func noteTestOfEntryTerm() { recorder.tested(.commitNeedsCurrentTerm) }

@@ -16,11 +16,13 @@ struct PromisedVotes: StepReader {
       own.needsOwnVote, !wasTested, let miss = ballots.missOfChange(from: event.server, to: candidate)
     {
       if own.leads != nil {
-        recorder.record(recorder.finding(sentStatement, miss, because: [own.request, own.leads, request]))
+        let found = recorder.finding(sentStatement, miss, because: [own.request, own.leads, request])
+        recorder.record(found.taken(in: term))
       } else if let asked = own.request,
         lasting.recording.restart.map({ $0.position < asked.position }) ?? true
       {
-        recorder.refute(sentStatement, miss, as: .inDoubt, because: asked)
+        let found = recorder.directFinding(sentStatement, miss, as: .inDoubt, because: [asked])
+        recorder.record(found.taken(in: term))
       }
     }
     GivenVotes(step: step).enterVote(OwnVote(candidate: candidate, term: term, isImplied: false))
@@ -39,12 +41,14 @@ struct PromisedVotes: StepReader {
 
   /// A leader has not given the vote of its term to another server.
   func checkOwnVote(_ k: Int, _ shown: Statement) {
+    let term = lasting.campaigns[k].term
+    let leads = if case .sent(let message) = shown { message.body.comesFromLeader } else { false }
     guard lasting.campaigns[k].needsOwnVote,
-      let (vote, line, restart) = knownPromises.bindingVote(in: lasting.campaigns[k].term),
-      let miss = ballots.missOfChange(from: vote.candidate, to: event.server)
+      let (vote, line, restart) = knownPromises.bindingVote(in: term),
+      let miss = ballots.missOfChange(from: vote.candidate, to: event.server, leads: leads)
     else { return }
-    recorder.record(
-      recorder.finding(shown, miss, because: [line, restart]).provided(knownPromises.storage(of: vote)))
+    let found = recorder.finding(shown, miss, because: [line, restart]).taken(in: term)
+    recorder.record(found.provided(knownPromises.storage(of: vote)))
   }
 
   /// A server that has voted for another keeps that vote, and is no candidate of the term.
@@ -60,7 +64,8 @@ struct PromisedVotes: StepReader {
       let request = lasting.campaigns.find(term).flatMap({ lasting.campaigns[$0].request })
     {
       guard let miss = ballots.missOfChange(from: given.candidate, to: event.server) else { return }
-      recorder.record(recorder.finding(.roleIs(.candidate, .known(term)), miss, because: [request, line]))
+      let found = recorder.finding(.roleIs(.candidate, .known(term)), miss, because: [request, line])
+      recorder.record(found.taken(in: term))
     } else {
       guard isCleared, let miss = ballots.missOfChange(from: given.candidate, to: nil) else { return }
       recorder.record(recorder.finding(.votedForIs(nil, .known(term)), miss, because: [line]))
