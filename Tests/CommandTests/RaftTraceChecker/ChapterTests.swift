@@ -55,6 +55,12 @@ struct ChapterTests {
     #expect(!text.contains("crashes"), "\(text)")
   }
 
+  @Test("A leader is not said to commit entries that none of its lines has")
+  func commitBeyondLeader() throws {
+    let text = try text("raft-trace check \(Self.folder)/commit-beyond-leader.ndjson")
+    #expect(text.contains("n1 commits entries 1–2") && !text.contains(/commits entries \d–5/), "\(text)")
+  }
+
   @Test("Printed states get all lanes and inferred arrows")
   func printedStates() throws {
     let text = try Sandbox().run(

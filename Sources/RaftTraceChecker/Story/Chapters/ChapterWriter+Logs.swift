@@ -17,7 +17,8 @@ extension ChapterWriter {
     }
     let wasLeader = before?.leads == true && before?.term == state.term
     // A follower, or a new leader, may be the first to show an earlier leader's commit.
-    let isOfLeader = state.term == leader.term && (entryTerm == leader.term || committingTerm == leader.term)
+    let isOfTerm = state.term == leader.term && (entryTerm == leader.term || committingTerm == leader.term)
+    let isOfLeader = isOfTerm && mayReach(state.commitIndex, as: leader.server, in: leader.term)
     if state.leads && wasLeader || isOfLeader { committingTerm = state.term }
     let committers = state.leads && wasLeader ? [server] : isOfLeader ? [leader.server] : []
     if openCommit?.servers != committers { closeCommit() }
@@ -31,6 +32,12 @@ extension ChapterWriter {
     for number in courses.indices where courses[number].reach < earlier.index {
       courses[number].missedCommits += 1
     }
+  }
+
+  /// False if all of a leader's lines show a log that ends before an index, so that none shows it to commit that entry.
+  private func mayReach(_ index: LogIndex, as leader: ServerID, in term: Term) -> Bool {
+    guard let office = record.office(of: leader, in: term) else { return true }
+    return office.commitIndex >= index || record[office.longestLog].log.end.mayBeAtLeast(index)
   }
 
   /// The other servers that have stored the latest commit by now.
