@@ -84,22 +84,13 @@ extension CheckPass {
     checker = TraceChecker(symbols: symbols, layers: [])
     if isLarge { Allocator.releaseFreeMemory() }
     var report = options.properties.map { whole.restricted(to: $0) } ?? whole
-    let assumedStarts = input.files.flatMap { file in
-      file.tally.assumedStarts.map {
-        SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0))
-      }
-    }
     let found = progress?.finish(input.files)
     report.progress = found?.progress ?? []
     report.isWithoutHistory = found != nil && found?.statistics == nil
     return CheckResult(
       report: report,
-      diagnosis: Diagnosis(
-        report, statistics: found?.statistics, assumedStarts: assumedStarts + report.excusedStates.losses
-      ).adding(
-        testsOf: input.files, report.recording, symbols
-      ).limited(toWhatShows: input.files).limited(toKindOf: report)
-        .addingCourse(report, symbols),
+      diagnosis: Diagnosis(report, statistics: found?.statistics).limited(toKindOf: report).addingCourse(
+        report, symbols),
       symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
   }

@@ -50,7 +50,6 @@ struct LayerChecker {
     consider(items: batch.items)
     for i in events.indices { consider(events[i], dialect: dialect, input: input) }
     for case .gap(let source, _) in batch.items { noteGap(dialect: dialect, input: source) }
-    for case .note(.assumedStart) in batch.items { rules.suspicions.hasAssumedStarts = true }
     if rules.properties?.hasViolationWithPayloads == true {
       symbols.gate.keepsOldCommands = true
     }

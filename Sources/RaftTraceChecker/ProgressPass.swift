@@ -45,7 +45,7 @@ struct ProgressPass {
     progress: [GroupProgress], statistics: StatisticsReport?
   ) {
     begin()
-    let progress = checker.finish(files)
+    let progress = checker.finish()
     // Replacing the checker frees its memory, just before the statistics need the most.
     checker = ProgressChecker(symbols: symbols)
     collector?.cite(progress)

@@ -227,7 +227,7 @@ package struct TesterOutput: Hashable, Sendable {
     return true
   }
 
-  /// Records a failure that a trace itself notes.
+  /// Records a failure that only the total of a runner shows.
   package mutating func noteFailure(of test: String, message: String?, line: Int) {
     record(
       Failure(

@@ -71,8 +71,6 @@ package struct ReadingTally: Hashable, Sendable {
   package var tests = TesterOutput()
   /// The results that a conversion has stored.
   package var storedResults = RunnerResults()
-  /// Whether the input has the states of one test, without the partitions and lost messages that its tester caused.
-  package var hidesTestersFaults = false
   /// The first run that was told from the one before it only by the servers' states.
   package var unmarkedRun: UnmarkedRun?
   /// The lines about applying, committing or voting that a user's mapping does not read.

@@ -88,13 +88,7 @@ package struct ReportContext {
 
   /// The diagnosis, or as much of one as the report alone gives.
   package func diagnosis(of report: CheckReport) -> Diagnosis {
-    if let diagnosis { return diagnosis }
-    let assumedStarts = inputs.flatMap { input in
-      input.tally.assumedStarts.map {
-        SourcePosition(file: symbols.file(input.file), line: UInt32(clamping: $0))
-      }
-    }
-    return Diagnosis(report, assumedStarts: assumedStarts + report.excusedStates.losses)
+    diagnosis ?? Diagnosis(report)
   }
 
   /// Whether the command fails unless everything is decided.

@@ -1,4 +1,4 @@
-public import TraceFormat
+package import TraceFormat
 
 /// What happened in a trace and why: the leaders, the warnings, and the story of the first violation.
 ///
@@ -12,9 +12,6 @@ public struct Diagnosis: Sendable {
   /// Nil if nothing is violated.
   public var story: ViolationStory? { storedStory }
   @Indirect private var storedStory: ViolationStory?
-
-  /// False if the absence of a leader says nothing, because no line could have shown one.
-  private var mayShowLeader = true
 
   /// The groups whose violations endanger no data, and so leave the cluster's state as it is.
   private let containedGroups: Set<GroupID>
@@ -96,32 +93,18 @@ public struct Diagnosis: Sendable {
     return notableWarnings.filter { !$0.isExplained(by: incidents) }
   }
 
-  /// Adds the tests that failed according to the input itself.
-  func adding(testsOf files: [TraceInput.File], _ recording: Recording, _ symbols: TraceSymbols) -> Diagnosis
-  {
-    var diagnosis = self
-    diagnosis.warnings = ClusterWarning.failedTests(in: files, recording, symbols) + warnings
-    return diagnosis
-  }
+  /// False if the absence of a leader says nothing, because no line could have shown one.
+  private var mayShowLeader: Bool { statistics?.mayShowLeader ?? true }
 
-  /// Removes the warnings that rest on what the files cannot show, such as a leader or a tester's faults.
-  func limited(toWhatShows files: [TraceInput.File]) -> Diagnosis {
-    var diagnosis = self
+  /// Removes the warnings that rest on what the input cannot show, such as a leader or a tester's faults.
+  private mutating func limitWarnings(to recording: Recording) {
     // The line of a missing step may be one of those that were cut.
-    let hasCutLines = files.contains {
-      $0.tally.unreadElectionLines.firstCause == .truncated && $0.tally.cutLines > 1
-    }
-    if hasCutLines || statistics?.hasWrappedLogs == true {
-      diagnosis.warnings.removeAll { $0.kind == .missingStep }
+    if recording.denies(.wholeLines) || statistics?.hasWrappedLogs == true {
+      warnings.removeAll { $0.kind == .missingStep }
     }
     let hasFailed = warnings.contains { $0.kind == .testFailed }
-    if !hasFailed, files.contains(where: \.tally.hidesTestersFaults) {
-      diagnosis.warnings.removeAll(where: \.mayBeInjected)
-    }
-    guard !files.isEmpty, !files.contains(where: \.mayShowLeader) else { return diagnosis }
-    diagnosis.mayShowLeader = false
-    diagnosis.warnings.removeAll { $0.kind.category == .noLeader || $0.kind == .electionStorm }
-    return diagnosis
+    if !hasFailed, recording.denies(.everyFault) { warnings.removeAll(where: \.mayBeInjected) }
+    if !mayShowLeader { warnings.removeAll { $0.kind.category == .noLeader || $0.kind == .electionStorm } }
   }
 
   /// Removes the warnings, which are for operators, if the input is a model's.
@@ -137,10 +120,7 @@ public struct Diagnosis: Sendable {
   /// - Parameters:
   ///   - report: the result of the check.
   ///   - statistics: the statistics of the same events, if they were collected.
-  ///   - assumedStarts: the lines at which a reader assumed a restart.
-  public init(
-    _ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []
-  ) {
+  public init(_ report: CheckReport, statistics: StatisticsReport? = nil) {
     var statistics = statistics
     let contained = report.groupsWithContainedViolations(statistics)
     containedGroups = contained
@@ -160,7 +140,7 @@ public struct Diagnosis: Sendable {
         }
     }
     if case .doubtedWipe? = report.reservation { warnings.removeAll { $0.kind == .clusterRecreated } }
-    Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)
+    Self.merge(Self.suspicions(report), into: &warnings)
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
     warnings.removeAll { $0.kind == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }
     if report.isConditional {
@@ -171,7 +151,9 @@ public struct Diagnosis: Sendable {
     if !report.mixedGroups.isEmpty {
       warnings.removeAll { report.mixedGroups.contains($0.group) || Self.withoutGroup.contains($0.kind) }
     }
-    self.warnings = warnings.sorted { $0.precedes($1) }
+    self.warnings =
+      report.recording.failedTests.map(ClusterWarning.init) + warnings.sorted { $0.precedes($1) }
+    limitWarnings(to: report.recording)
   }
 
   /// The warnings that a line which a guess missed, or the next run in the same file, would raise.
@@ -227,8 +209,7 @@ public struct Diagnosis: Sendable {
   }
 
   /// What the checker could neither prove nor rule out, one warning for each instance.
-  private static func suspicions(_ report: CheckReport, _ assumedStarts: [SourcePosition]) -> [ClusterWarning]
-  {
+  private static func suspicions(_ report: CheckReport) -> [ClusterWarning] {
     func warning(_ kind: WarningKind, _ fact: any Fact, in group: GroupID = TraceSymbols.defaultGroup)
       -> ClusterWarning
     {
@@ -248,6 +229,7 @@ public struct Diagnosis: Sendable {
     let regressions = report.setbacks.map {
       warning(.stateLost, TermLoss(server: $0.server, before: $0.from, after: $0.to, lines: [$0.position]))
     }
+    let assumedStarts = report.recording.assumedStarts + report.excusedStates.losses
     let restarts = assumedStarts.map { warning(.unloggedRestart, DoubtfulLine(.restart, at: $0)) }
     return rivals + votes + losses + regressions + restarts
   }

@@ -1,29 +1,23 @@
 import TraceFormat
 
-extension ClusterWarning {
-  /// One warning for each test that failed, according to a tester's output, a guessed log or a recorder's note.
-  static func failedTests(in files: [TraceInput.File], _ recording: Recording, _ symbols: TraceSymbols)
-    -> [ClusterWarning]
-  {
+extension Recording {
+  /// The tests that failed, according to a tester's output, a guessed log or a recorder's note.
+  var failedTests: [RunnerResults.Failure] {
     // A runner's output has the message, which a recorder may not know.
-    let printed = recording.runnerResults.failures
-    return (printed.isEmpty ? recordedFailures(in: files, symbols) : printed).map { failure in
-      let fact = TestFailure(
-        test: FailedTest(name: failure.test, message: failure.message), lines: [failure.line])
-      return ClusterWarning(.testFailed, group: failure.group, facts: [fact])
+    guard runnerResults.failures.isEmpty else { return runnerResults.failures }
+    return notedFailures.map { noted in
+      var quoted = noted
+      quoted.test = Redaction.quotation(noted.test)
+      quoted.message = noted.message.map(Redaction.quotation)
+      return quoted
     }
   }
+}
 
-  /// The directives `testFailed`, with their lines.
-  private static func recordedFailures(in files: [TraceInput.File], _ symbols: TraceSymbols)
-    -> [RunnerResults.Failure]
-  {
-    files.filter { $0.format.name == InputFormat.native.name }.flatMap { file in
-      file.tally.tests.failures.map { failure in
-        RunnerResults.Failure(
-          test: failure.test, message: failure.message, group: TraceSymbols.defaultGroup,
-          line: SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: failure.line)))
-      }
-    }
+extension ClusterWarning {
+  init(_ failure: RunnerResults.Failure) {
+    let fact = TestFailure(
+      test: FailedTest(name: failure.test, message: failure.message), lines: [failure.line])
+    self.init(.testFailed, group: failure.group, facts: [fact])
   }
 }

@@ -23,14 +23,15 @@ struct DirectiveInterpreter {
   }
 
   /// Applies a directive, which must be alone in its batch because it does not hold for earlier events.
-  mutating func apply(_ directive: NativeDirective, line: Int, tally: inout ReadingTally) {
+  mutating func apply(_ directive: NativeDirective, line: Int, of file: String, tally: inout ReadingTally) {
     let strings = directive.strings
     var server: ServerID { symbols.server(strings[.server] ?? "") }
     var other: ServerID { symbols.server(strings[.other] ?? "") }
     func group(_ key: DirectiveKey) -> GroupID {
       strings[key].map { symbols.group($0) } ?? TraceSymbols.defaultGroup
     }
-    items += directive.item(after: latestEvent, symbols).asList
+    var own: SourcePosition { SourcePosition(file: symbols.file(file), line: UInt32(clamping: line)) }
+    items += directive.item(at: own, after: latestEvent, symbols).asList
     switch directive.kind {
     case .source: dialects[directive.source] = directive.dialect
     case .gap:
@@ -49,9 +50,7 @@ struct DirectiveInterpreter {
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
     case .cluster: symbols.note(server, inCluster: group(.name), of: group(.group))
-    case .link, .network, .testPassed: break
-    case .testFailed:
-      tally.tests.noteFailure(of: strings[.name] ?? "", message: strings[.reason], line: line)
+    case .link, .network, .testFailed, .testPassed: break
     case .runnerFailed, .runnerPassed: directive.add(to: &tally.storedResults, symbols)
     case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))
     case .tied: symbols.doubtOrder(of: .ties, in: symbols.file(strings[.file] ?? ""))

@@ -4,7 +4,8 @@ extension NativeDirective {
   static let needs: [(name: String, need: Needs)] = [
     ("everyStep", .everyStep), ("voters", .voters), ("order", .order), ("lastLines", .lastLines),
     ("wording", .wording), ("configurations", .configurations), ("everyLog", .everyLog),
-    ("everyVote", .everyVote), ("promptness", .promptness),
+    ("everyVote", .everyVote), ("promptness", .promptness), ("everyFault", .everyFault),
+    ("wholeLines", .wholeLines),
   ]
 
   /// None for what the header or other lines store, or a reader derives again.
@@ -30,7 +31,7 @@ extension NativeDirective {
     case .unrecorded(let reason): [Self(.unrecorded, [.reason: reason])]
     case .skippedLeader(let file, let line): [Self(.skippedLeader, [.at: "\(file):\(line)"])]
     case .ignoredDecrease: [Self(.ignoredDecrease)]
-    case .assumedStart(let location): [Self(.assumedStart, [.at: location])]
+    case .assumedStart(let line): [Self(.assumedStart, [.at: symbols.legibleDescription(line)])]
     case .mixedRuns(let group, let line):
       [Self(.mixedRuns, [.group: name(of: group, symbols), .at: symbols.legibleDescription(line)])]
     case .test(let deed): [Self(deed, symbols)]
@@ -102,23 +103,31 @@ extension NativeDirective {
       let destination = symbols.legibleName(link.destination)
       self.init(.link, [.server: source, .other: destination, .state: isCut ? "down" : "up"])
     case .network(let isUnreliable): self.init(.network, [.state: isUnreliable ? "unreliable" : "reliable"])
-    case .failed(let name, let reason): self.init(.testFailed, [.name: name, .reason: reason])
+    case .failed(let name, let reason, let line):
+      self.init(.testFailed, [.name: name, .reason: reason, .at: symbols.legibleDescription(line)])
     case .passed: self.init(.testPassed)
     }
   }
 
   /// Nil if the directive stores no item.
   ///
-  /// - Parameter event: the latest event before the directive.
-  func item(after event: SourcePosition?, _ symbols: TraceSymbols) -> TraceItem? {
+  /// - Parameters:
+  ///   - own: the line of the directive, which an item cites unless the directive names another.
+  ///   - event: the latest event before the directive.
+  func item(at own: @autoclosure () -> SourcePosition, after event: SourcePosition?, _ symbols: TraceSymbols)
+    -> TraceItem?
+  {
     switch kind {
     case .declaration: .declaration(granted: granted, denied: denied)
     case .gap: .gap(source: source, location: strings[.at])
-    default: note(after: event, symbols).map(TraceItem.note)
+    default: note(at: own(), after: event, symbols).map(TraceItem.note)
     }
   }
 
-  private func note(after event: SourcePosition?, _ symbols: TraceSymbols) -> Note? {
+  private func note(
+    at own: @autoclosure () -> SourcePosition, after event: SourcePosition?, _ symbols: TraceSymbols
+  ) -> Note? {
+    var cited: SourcePosition? { place.map { SourcePosition(file: symbols.file($0.file), line: $0.line) } }
     var group: GroupID { strings[.group].map { symbols.group($0) } ?? TraceSymbols.defaultGroup }
     switch kind {
     case .unread: return .unread(reason: strings[.reason] ?? "")
@@ -128,10 +137,8 @@ extension NativeDirective {
     case .unrecorded: return .unrecorded(reason: strings[.reason] ?? "")
     case .skippedLeader: return place.map { .skippedLeader(file: $0.file, line: Int($0.line)) }
     case .ignoredDecrease: return .ignoredDecrease
-    case .assumedStart: return .assumedStart(location: strings[.at])
-    case .mixedRuns:
-      guard let (file, line) = place else { return nil }
-      return .mixedRuns(group, line: SourcePosition(file: symbols.file(file), line: line))
+    case .assumedStart: return .assumedStart(cited ?? own())
+    case .mixedRuns: return cited.map { .mixedRuns(group, line: $0) }
     case .voterCount: return count.map { .voters(.count($0)) }
     case .voters: return .voters(.names(servers))
     case .configuration:
@@ -143,7 +150,8 @@ extension NativeDirective {
       let link = TestNotes.Link(from: source, to: symbols.server(strings[.other] ?? ""))
       return .test(.link(link, isCut: strings[.state] != "up", after: event))
     case .network: return .test(.network(isUnreliable: strings[.state] == "unreliable"))
-    case .testFailed: return .test(.failed(name: strings[.name] ?? "", reason: strings[.reason]))
+    case .testFailed:
+      return .test(.failed(name: strings[.name] ?? "", reason: strings[.reason], line: cited ?? own()))
     case .testPassed: return .test(.passed)
     case .declaration, .gap, .source, .runnerFailed, .runnerPassed: return nil
     case .sameServer, .alias, .ambiguous, .displayName, .reversed, .tied, .unordered, .cluster: return nil

@@ -54,7 +54,7 @@ struct NativeDirective: Equatable {
       case .source: [.source]
       case .gap, .assumedStart, .unreadElection: [.source, .at]
       case .displayName: [.name]
-      case .testFailed: [.reason]
+      case .testFailed: [.reason, .at]
       case .declaration: [.granted, .denied]
       case .configuration: [.group, .servers]
       case .mixedRuns: [.group]

@@ -89,7 +89,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
       acceptLast(of: events)
     case .directive(let directive, let line):
       if directive.kind == .gap { states = ChangedStates() }
-      directives.apply(directive, line: line, tally: &tally)
+      directives.apply(directive, line: line, of: lines.name, tally: &tally)
       return true
     case nil: break
     }
@@ -263,7 +263,8 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
     producer = header.producer
     mayBeShared = header.deniesOrder
     noteIntactness(of: header)
-    tally.hidesTestersFaults = header.test != nil && !header.dialect.showsMessages
+    let hidesTestersFaults = header.test != nil && !header.dialect.showsMessages
+    if hidesTestersFaults { directives.items.append(.declaration(denied: .everyFault)) }
     headerSource = lines.origin.source
     return true
   }

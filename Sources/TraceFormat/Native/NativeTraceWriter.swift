@@ -113,8 +113,7 @@ public struct NativeTraceWriter {
     guard expectsBatches else { return }
     expectsBatches = false
     writeDisplayNames()
-    let isDiagnosed = kind == .cluster && !logs.isEmpty && !logs.contains(where: \.lacksCauses)
-    if isDiagnosed {
+    if !logs.contains(where: \.lacksCauses) {
       for log in logs { write(log) }
     }
     write(behaviors: behaviors)

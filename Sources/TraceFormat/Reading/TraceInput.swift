@@ -434,8 +434,8 @@ public struct TraceInput {
       batch.source = number(ofSection: reader.section, in: file)
     } else {
       for line in sources[next].reader.tally.assumedStarts.dropFirst(files[next].tally.assumedStarts.count) {
-        let location = "\(files[next].name):\(sources[next].lines.unwrapping.line(of: line))"
-        batch.items.append(.note(.assumedStart(location: location)))
+        let start = SourcePosition(file: symbols.file(files[next].name), line: UInt32(clamping: line))
+        batch.items.append(.note(.assumedStart(start)))
       }
     }
     for item in sources[next].reader.takeItems() { take(item, into: &batch) }
@@ -508,6 +508,8 @@ public struct TraceInput {
     if let line = tally.skippedLeaderLine {
       items.append(.note(.skippedLeader(file: files[file].name, line: line)))
     }
+    let hasCutLines = tally.unreadElectionLines.firstCause == .truncated && tally.cutLines > 1
+    if hasCutLines { items.append(.declaration(denied: .wholeLines)) }
     if options.hasPassed { items.append(.note(.test(.passed))) }
     if tally.ignoredDecreaseLine != nil { items.append(.note(.ignoredDecrease)) }
     // Earlier versions declared a trace a guess after its events, if it might hold several tests.

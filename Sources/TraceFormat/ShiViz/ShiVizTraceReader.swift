@@ -56,7 +56,7 @@ package struct ShiVizTraceReader: TraceReader, SectionedReader {
     drop(1)
     tally.linesWithoutEvents -= 1
     do throws(ReadingError) {
-      directives.apply(try NativeDirective(line.bytes.span), line: line.number, tally: &tally)
+      directives.apply(try NativeDirective(line.bytes.span), line: line.number, of: lines.name, tally: &tally)
     } catch {
       throw located(error, line.number)
     }

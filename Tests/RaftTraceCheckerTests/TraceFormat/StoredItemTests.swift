@@ -13,7 +13,7 @@ struct StoredItemTests {
     /// The status of each property.
     let statuses: [PropertyStatus]
     let stalls: [String]
-    let failedTestCount: Int
+    let warnings: [String]
 
     init(_ result: CheckResult) {
       let marked = result.diagnosis.story?.told.steps.first { $0.part == .wrongStep }
@@ -22,7 +22,7 @@ struct StoredItemTests {
       markedLine = marked.map { result.symbols.describe($0.position) }
       statuses = result.report.properties.map(\.status)
       stalls = result.report.progress.flatMap(\.stalls).map(\.name)
-      failedTestCount = result.diagnosis.warnings.count { $0.kind == .testFailed }
+      warnings = result.diagnosis.warnings.map(\.kind.name)
     }
   }
 
@@ -98,16 +98,19 @@ struct StoredItemTests {
     let notes: [Note] = [
       .kind(.model, isDeclared: true), .runnerResults(results),
       .unreadElection(location: "a.log:3"), .unreadSteps, .unrecorded(reason: "no term"), .ignoredDecrease,
-      .skippedLeader(file: "c:/a.log", line: 7), .assumedStart(location: "a.log:9"),
+      .skippedLeader(file: "c:/a.log", line: 7), .assumedStart(failedLine),
       .mixedRuns(group, line: SourcePosition(file: symbols.file("a.log"), line: 4)),
-      .test(.network(isUnreliable: true)), .test(.failed(name: "TestA", reason: "no leader")), .test(.passed),
+      .test(.network(isUnreliable: true)),
+      .test(.failed(name: "TestA", reason: "no leader", line: failedLine)), .test(.passed),
       .voters(.count(5)), .voters(.names(["b", "a"])),
       .configuration(voters, of: TraceSymbols.defaultGroup), .configuration(nil, of: group),
     ]
     let others: [TraceItem] = [
       .declaration(
         granted: [.everyStep, .voters],
-        denied: [.order, .lastLines, .wording, .configurations, .everyLog, .everyVote]),
+        denied: [
+          .order, .lastLines, .wording, .configurations, .everyLog, .everyVote, .everyFault, .wholeLines,
+        ]),
       .gap(source: 0, location: "a.log:5"),
     ]
     let written = others + notes.map(TraceItem.note)
@@ -199,7 +202,7 @@ struct StoredItemTests {
   @Test(.long) func `A runner's failure still proves a stall`() throws {
     let files = try stored("Verdict/Programs/lab-stall.log.gz")
     let answer = Answer(try files.converted().check())
-    #expect(!answer.stalls.isEmpty && answer.failedTestCount == 1)
+    #expect(!answer.stalls.isEmpty && answer.warnings.count { $0 == "TestFailed" } == 1)
     try commonVerdict(of: files)
   }
 
@@ -220,6 +223,22 @@ struct StoredItemTests {
     let warnings = try [files, files.converted()].map { try $0.check().diagnosis.warnings.map(\.kind.name) }
     #expect(warnings[0].contains(warning))
     #expect(warnings[1] == warnings[0])
+  }
+
+  @Test(arguments: [
+    "Verdict/RecorderRuns/rust-votes-twice.ndjson.gz", "Input/UnreadableLines/wrapped-inside-the-term.log",
+  ])
+  func `What an input cannot show raises no warning in its conversion`(path: String) throws {
+    let files = try stored(path)
+    let warnings = try [files, files.converted()].map { try $0.check().diagnosis.warnings }
+    #expect(warnings.allSatisfy { $0.isEmpty })
+  }
+
+  @Test func `A test's log keeps the warning about a crash`() throws {
+    let files = TextFiles(
+      "S1 became leader in term 1\nS1 crashed\nS2 became leader in term 2\n", name: "run.log")
+    let warnings = try [files, files.converted()].map { try $0.check().diagnosis.warnings.map(\.kind.name) }
+    #expect(warnings == [["ServerUnavailable"], ["ServerUnavailable"]])
   }
 
   @Test func `A conversion says before its first event that it comes from logs`() throws {

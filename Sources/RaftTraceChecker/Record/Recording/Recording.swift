@@ -4,6 +4,8 @@
 package struct Recording: Sendable {
   /// The denials without which an excerpt would prove more than the whole run does.
   private static let limitsOfProof: Needs = [.configurations, .wording, .everyLog]
+  /// The most assumed starts, and the most failures, that are kept.
+  private static let citedMaximum = 256
 
   private var granted: Needs = []
   private var denied: Needs = []
@@ -15,6 +17,8 @@ package struct Recording: Sendable {
   private(set) var mixedRuns: [GroupID: SourcePosition] = [:]
   /// For each file that has one, the first line that seems to show a new leader and that a user's mapping skips.
   private(set) var skippedLeaderLines: [String: Int] = [:]
+  /// The lines at which a reader has assumed a restart.
+  private(set) var assumedStarts: [SourcePosition] = []
   /// Whether a reader left out a term or an index because it was below an earlier one.
   private(set) var hasIgnoredDecrease = false
   /// Whether a program's log has lines about its steps that were not understood.
@@ -30,6 +34,8 @@ package struct Recording: Sendable {
   var doubts = InputDoubts()
 
   package private(set) var test = TestNotes()
+  /// The failures that a recorder has noted, with their text as it is written.
+  private(set) var notedFailures: [RunnerResults.Failure] = []
   package private(set) var runnerResults = RunnerResults()
 
   /// What produced the run; nil for events that come from no file.
@@ -101,11 +107,16 @@ package struct Recording: Sendable {
     case .skippedLeader(let file, let line): skippedLeaderLines.merge([file: line], uniquingKeysWith: min)
     case .ignoredDecrease: hasIgnoredDecrease = true
     case .mixedRuns(let group, let line): mixedRuns[group] = line
-    case .test: test.add(note)
+    case .assumedStart(let line): if assumedStarts.count < Self.citedMaximum { assumedStarts.append(line) }
+    case .test(let deed):
+      test.add(note)
+      guard case .failed(let name, let reason, let line) = deed, notedFailures.count < Self.citedMaximum
+      else { return }
+      notedFailures.append(.init(test: name, message: reason, group: TraceSymbols.defaultGroup, line: line))
     case .voters(let declared): voters = declared
     case .configuration(let configuration, let group): configurations[group] = configuration
-    // The `doubts` and `Suspicions` have these.
-    case .unread, .unreadElection, .assumedStart: break
+    // The `doubts` have these.
+    case .unread, .unreadElection: break
     }
   }
 

@@ -7,9 +7,6 @@ struct Suspicions {
   private var regressions = TermRegressions()
   private var claims = LeadershipClaims()
 
-  /// Whether a reader assumed a restart that no line shows.
-  var hasAssumedStarts = false
-
   /// Takes in any event as it was read, including diagnostics.
   mutating func consider(asRead event: TraceEvent) { diagnostics.consider(event) }
 
@@ -53,7 +50,7 @@ struct Suspicions {
     var needs: [PropertyKind: String] = [:]
     if !report.rivals.isEmpty { needs[.electionSafety] = "which of a term's suspected leaders was elected" }
     if !diagnostics.secondVotes.isEmpty { needs[.oneVotePerTerm] = "the term of a suspected second vote" }
-    for kind in [PropertyKind.termMonotonic, .commitMonotonic] where hasAssumedStarts {
+    for kind in [PropertyKind.termMonotonic, .commitMonotonic] where !report.recording.assumedStarts.isEmpty {
       needs[kind] = "whether a reset term or commit index means a restart"
     }
     for kind in [PropertyKind.termMonotonic, .identityStable]

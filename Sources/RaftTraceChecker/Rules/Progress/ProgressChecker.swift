@@ -108,11 +108,9 @@ package struct ProgressChecker {
   }
 
   /// Judges the end of each group that has something to report.
-  ///
-  /// - Parameter files: the input, which may have the output of the tester.
-  package func finish(_ files: [TraceInput.File] = []) -> [GroupProgress] {
+  package func finish() -> [GroupProgress] {
     let watched = groups.indices.filter { groups[$0].isWatched }.map { GroupID(UInt32($0)) }
-    let results = TestResults(files, recording, runCount: watched.count, symbols)
+    let results = TestResults(recording, runCount: watched.count, symbols)
     let found = watched.map { progress(of: $0, results.outcome(of: $0)) }.filter { !$0.isEmpty }
     return found.sorted { symbols.isListedBefore($0.group, $1.group) }
   }

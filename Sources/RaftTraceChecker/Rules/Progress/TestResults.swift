@@ -11,16 +11,14 @@ struct TestResults {
     var hasPassed: Bool
   }
 
-  private let failures: [(group: GroupID, test: FailedTest)]
+  private let failures: [RunnerResults.Failure]
   private let notes: TestNotes
   private let passedCount: Int
   private let runCount: Int
   private let symbols: TraceSymbols
 
-  init(_ files: [TraceInput.File], _ recording: Recording, runCount: Int, _ symbols: TraceSymbols) {
-    failures = ClusterWarning.failedTests(in: files, recording, symbols).flatMap { warning in
-      warning.facts.all(TestFailure.self).map { (group: warning.group, test: $0.test) }
-    }
+  init(_ recording: Recording, runCount: Int, _ symbols: TraceSymbols) {
+    failures = recording.failedTests
     passedCount = recording.runnerResults.passedCount
     notes = recording.test
     self.runCount = runCount
@@ -33,8 +31,8 @@ struct TestResults {
     let own = failures.first { $0.group == TraceSymbols.defaultGroup ? runCount == 1 : $0.group == source }
     var notes = notes
     let hasFailed = own != nil || notes.failure != nil && runCount == 1
-    if let failed = (own ?? failures.first)?.test {
-      notes.failure = (failed.name, failed.message ?? notes.failure?.reason)
+    if let failed = own ?? failures.first {
+      notes.failure = (failed.test, failed.message ?? notes.failure?.reason)
     }
     let showsPass = notes.hasPassed || passedCount >= runCount
     return Outcome(notes: notes, hasFailed: hasFailed, hasPassed: notes.failure == nil && showsPass)

@@ -59,6 +59,8 @@ package struct Needs: OptionSet, Hashable, Sendable {
   package static let wholeStates = Needs(rawValue: 1 << 30)
   /// The run has waited for the steps that were due, so that its end can show a stall.
   package static let fairness = Needs(rawValue: 1 << 31)
+  /// No line about an election was cut short.
+  package static let wholeLines = Needs(rawValue: 1 << 27)
 
   // MARK: - Servers and clusters
 
@@ -110,6 +112,8 @@ package struct Needs: OptionSet, Hashable, Sendable {
   package static let everyStepDown = Needs(rawValue: 1 << 56)
   package static let everyOperation = Needs(rawValue: 1 << 57)
   package static let everyVote = Needs(rawValue: 1 << 58)
+  /// The partitions and lost messages that a tester causes.
+  package static let everyFault = Needs(rawValue: 1 << 59)
 
   // MARK: - Groups of needs
 

@@ -35,7 +35,7 @@ package enum Note: Hashable, Sendable {
   /// A source is read by a guess, whether or not it has events. It is stored as that source's `isGuess`.
   case guessed
   /// A restart was assumed because a server's term or commit index was reset.
-  case assumedStart(location: String?)
+  case assumedStart(SourcePosition)
   /// The group may hold the states of several tests; the line is the first that suggests it.
   case mixedRuns(GroupID, line: SourcePosition)
 

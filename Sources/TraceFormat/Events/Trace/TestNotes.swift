@@ -17,7 +17,7 @@ package struct TestNotes: Sendable {
     case link(Link, isCut: Bool, after: SourcePosition?)
     /// It begins or ceases to drop and delay messages.
     case network(isUnreliable: Bool)
-    case failed(name: String, reason: String?)
+    case failed(name: String, reason: String?, line: SourcePosition)
     case passed
   }
 
@@ -70,7 +70,7 @@ package struct TestNotes: Sendable {
     switch deed {
     case .link(let link, let isCut, let event): change(link, isCut: isCut, after: event)
     case .network(let isUnreliable): self.isUnreliable = isUnreliable
-    case .failed(let name, let reason): failure = (name, reason)
+    case .failed(let name, let reason, _): failure = (name, reason)
     case .passed: hasPassed = true
     }
   }
