@@ -24,7 +24,8 @@ struct ServerAlignment {
     let blank = ServerHistory(group: GroupID(0), server: ServerID(0))
     agreement = EventAgreement(
       histories: Sides(a: pair.a ?? blank, b: pair.b ?? blank), translations: translations, fields: fields)
-    uses = LineUses(agreement.histories, changedFields: sides.map(\.changedFields), options: options)
+    let changedFields = sides.map { $0.changedFields(ignoring: options.ignoredEvents) }
+    uses = LineUses(agreement.histories, changedFields: changedFields, options: options)
     result = ServerComparison(
       server: Sides(a: pair.a?.server, b: pair.b?.server), group: Sides(a: pair.a?.group, b: pair.b?.group),
       eventCount: Sides(a: 0, b: 0))
@@ -85,11 +86,16 @@ struct ServerAlignment {
     let rest = (common.end[side]..<history.count).filter { uses.isCompared(history.shape($0).name) }
     events[side] = common.lines[side] + rest
     shownEvents[side] = Set(uses.counts[side].keys.filter { uses[$0] == .line })
-    shownFields[side] = events[side].reduce(history.entryFields) { $0.union(history.record($1).mask) }
-    for column in uses.columns(givenBy: side) {
-      shownFields[side].insert(column.field)
-      if column == .log { shownFields[side] = shownFields[side].union([.lastLogTerm, .log]) }
+    // A start shows values that the actions after it may not.
+    let showing = events[side].lazy.filter { [uses] in !uses.joinsActions || history.shape($0).name != .start
     }
+    shownFields[side] = showing.reduce(history.entryFields) { $0.union(history.record($1).mask) }
+    shownFields[side] = shownFields[side].union(uses.resultFields[side])
+    let columns = uses.columns(givenBy: side)
+    if columns.contains(.term) { shownFields[side].insert(.currentTerm) }
+    guard columns.contains(.log) else { return }
+    let stated = histories[side.other].statedFields.intersection([.lastLogTerm, .log])
+    shownFields[side] = shownFields[side].union(stated)
   }
 
   /// Records the kinds of events that are not compared line by line.

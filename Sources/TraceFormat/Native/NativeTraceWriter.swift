@@ -114,7 +114,11 @@ public struct NativeTraceWriter {
     expectsBatches = false
     writeDisplayNames()
     if !logs.contains(where: \.lacksCauses) {
-      for log in logs { write(log) }
+      for var log in logs {
+        // A test's own messages may hold anything, and only a known cause adds to its report.
+        if kind != .cluster { log.errors.groups.removeAll { $0.match == nil } }
+        write(log)
+      }
     }
     write(behaviors: behaviors)
   }

@@ -108,7 +108,7 @@ struct Diff: Subcommand {
 
   @Option(
     help:
-      "Which kinds of events to compare. all counts a kind that only one trace records as a difference. shared ignores such kinds. auto means shared if the formats differ or only one trace records actions, and all otherwise."
+      "Which kinds of events to compare. all counts a kind that only one trace records as a difference. shared ignores such kinds. auto means shared if the formats differ or one trace has only the states to which the other's actions lead, and all otherwise."
   )
   var kinds: Kinds = .auto
 
@@ -178,7 +178,8 @@ struct Diff: Subcommand {
 
   private func comparisonOptions(_ a: ComparedInput, _ b: ComparedInput) throws -> ComparisonOptions {
     var options = ComparisonOptions()
-    let recordAlike = a.formats == b.formats && a.trace.recordsActions == b.trace.recordsActions
+    let facesStates = a.trace.statesResults(of: b.trace) || b.trace.statesResults(of: a.trace)
+    let recordAlike = a.formats == b.formats && !facesStates
     options.kinds =
       switch kinds {
       case .all: .all

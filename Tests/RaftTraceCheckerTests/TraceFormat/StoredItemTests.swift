@@ -241,6 +241,13 @@ struct StoredItemTests {
     #expect(warnings == [["ServerUnavailable"], ["ServerUnavailable"]])
   }
 
+  @Test func `A converted test holds none of its own messages`() throws {
+    let log =
+      "S1 became leader in term 1\nERROR S2 cannot find /home/jdoe/notes\nS2 became leader in term 2\n"
+    let text = try TextFiles(log, name: "run.log").converted().files[0].text
+    #expect(text.contains(#""directive":"log""#) && !text.contains("jdoe"), "\(text)")
+  }
+
   @Test func `A conversion says before its first event that it comes from logs`() throws {
     let text = try stored("Input/UnreadableLines/n2.log").converted().files[0].text
     let beginning = text.split(separator: "\n").prefix { !$0.contains(#""event":"#) }

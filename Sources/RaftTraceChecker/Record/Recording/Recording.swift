@@ -115,7 +115,7 @@ package struct Recording: Sendable {
       notedFailures.append(.init(test: name, message: reason, group: TraceSymbols.defaultGroup, line: line))
     case .voters(let declared): voters = declared
     case .configuration(let configuration, let group): configurations[group] = configuration
-    // The `doubts` have these.
+    // `Note.doubts` says the same in more detail.
     case .unread, .unreadElection: break
     }
   }

@@ -13,6 +13,8 @@ struct HistoryCursor {
   /// The states before and after the next line; blank unless actions are joined.
   private(set) var before = ComparedState()
   private(set) var after = ComparedState()
+  private(set) var reachedBefore = ReachedValues()
+  private(set) var reachedAfter = ReachedValues()
   /// The log that the next line lists, and only if actions are joined.
   private(set) var listedLog: ObservedLog?
   /// Whether the next line appends beyond the end of the log, so that an append before it is missing.
@@ -68,12 +70,13 @@ struct HistoryCursor {
     while next < history.count {
       use = uses[history.shape(next).name]
       if uses.joinsActions { follow() }
-      let mayReachState = use == .oneSided && uses.joinsActions
-      if use != .ignored, use != .oneSided || mayReachState { return }
+      // A line that is not compared may still reach a state.
+      if uses.joinsActions || use == .line { return }
       next += 1
     }
     use = nil
     before = after
+    reachedBefore = reachedAfter
   }
 
   /// A missing line is a difference, so a value lasts until a line changes it, whatever the source declares.
@@ -83,6 +86,8 @@ struct HistoryCursor {
     let event = history.declaringEvent(next)
     before = after
     after.take(event, dialect: dialect, symbols: symbols)
+    reachedBefore = reachedAfter
+    reachedAfter.take(event)
     listedLog = event.observedLog
     skipsEntries = event.firstAppendedIndex.isKnownAbove(before.lastLogIndex.value?.next ?? LogIndex(.max))
   }

@@ -5,7 +5,7 @@ struct LineUses {
   enum Use {
     /// The other side must have the same line.
     case line
-    /// It is a state, and some side records by actions what the other only states.
+    /// It is a state, which may stand for actions of the other side.
     case state
     /// It is an action, and only its result can be found in the states of the other side.
     case action
@@ -29,7 +29,6 @@ struct LineUses {
     for side in ComparedSide.allCases where !ignored.contains(.observed) {
       let stated = histories[side.other].statedFields.subtracting(changedFields[side.other])
       resultFields[side] = changedFields[side].intersection(stated)
-      for case let field? in ignored.map(\.resultField) { resultFields[side].remove(field) }
     }
     let results = resultFields.a.union(resultFields.b)
     // Display names and diagnostics are not part of the run's behavior.

@@ -55,7 +55,6 @@ package struct FieldSet: Hashable, Sendable, BitwiseCopyable, ExpressibleByArray
   init(bits: UInt64) { self.bits = bits }
 
   package mutating func insert(_ field: ComparedField) { bits |= field.bit }
-  mutating func remove(_ field: ComparedField) { bits &= ~field.bit }
   package func contains(_ field: ComparedField) -> Bool { bits & field.bit != 0 }
   func union(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits | other.bits) }
   func intersection(_ other: FieldSet) -> FieldSet { FieldSet(bits: bits & other.bits) }

@@ -11,10 +11,10 @@ package struct ComparedTrace {
   /// The number of events read, and how many of them exceeded the memory limit.
   package private(set) var eventCount = 0
   package private(set) var eventsWithoutRoom = 0
-  /// Whether a line records an action; a source without one is probably unable to.
-  package private(set) var recordsActions = false
-  /// The fields of a state that its actions change.
-  private(set) var changedFields: FieldSet = []
+  /// Whether a line records an action.
+  private var recordsActions = false
+  /// The kinds of its actions whose results a state can show.
+  private var actions: Set<EventName> = []
   var histories: [ServerHistory] = []
   private(set) var payloads = PayloadSample()
   /// The index in `histories`, keyed by the group (high 32 bits) and the server.
@@ -32,7 +32,7 @@ package struct ComparedTrace {
   package mutating func append(_ event: TraceEvent, dialect: SourceDialect) {
     eventCount += 1
     if !event.name.belongsToStates { recordsActions = true }
-    if let field = event.name.resultField { changedFields.insert(field) }
+    if event.name.resultField != nil { actions.insert(event.name) }
     let number = history(of: event.server, in: event.group)
     guard wordCount < wordMaximum else {
       histories[number].cut()
@@ -46,6 +46,17 @@ package struct ComparedTrace {
     wordCount += histories[number].wordCount - before
     payloads.note(event.kind)
     for entry in histories[number].logs.entries[entryCount...] { payloads.note(entry) }
+  }
+
+  /// Whether it has only states, and these show results of the other trace's actions.
+  package func statesResults(of other: ComparedTrace) -> Bool {
+    let results = other.changedFields(ignoring: [])
+    return !recordsActions && histories.contains { $0.statedFields.intersection(results) != [] }
+  }
+
+  /// The fields of a state that its actions change.
+  func changedFields(ignoring ignored: Set<EventName>) -> FieldSet {
+    actions.subtracting(ignored).compactMap(\.resultField).reduce(into: []) { $0.insert($1) }
   }
 
   private mutating func history(of server: ServerID, in group: GroupID) -> Int {

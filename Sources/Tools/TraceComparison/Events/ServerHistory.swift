@@ -16,6 +16,8 @@ struct ServerHistory {
   private(set) var entryFields: FieldSet = []
   /// The fields that its states show.
   private(set) var statedFields: FieldSet = []
+  /// The highest term that a line states, votes in or stores.
+  private(set) var highestTerm = Term.zero
   /// The dialect of the latest event.
   var dialect = SourceDialect()
   /// The declarations of steps that are always logged, by the number of the event; they are not compared.
@@ -80,6 +82,7 @@ struct ServerHistory {
     if event.position.state > 0 { taker.take(UInt64(event.position.state), as: .state) }
     if !event.alwaysLogs.isEmpty { declarations[count] = event.alwaysLogs }
     if event.name == .observed { statedFields = statedFields.union(taker.mask) }
+    highestTerm = max(highestTerm, event.highestTerm ?? .zero)
     starts.append(words.count)
     let before: UInt64 = observation.moment == .before ? 1 : 0
     words.append(
@@ -172,5 +175,16 @@ struct ServerHistory {
     }
     let target = record.value(of: .transferTarget, in: words).map { ServerID?(word: $0) }
     return VolatileState(transferTarget: Observed(target))
+  }
+}
+
+extension TraceEvent {
+  fileprivate var highestTerm: Term? {
+    if let term = observation.currentTerm.value { return term }
+    return switch kind {
+    case .voteDecided(let vote): vote.term.value
+    case .entriesAppended(let batch): batch.entries.last?.term.value
+    default: nil
+    }
   }
 }

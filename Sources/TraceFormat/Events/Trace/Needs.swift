@@ -43,6 +43,8 @@ package struct Needs: OptionSet, Hashable, Sendable {
   package static let everyField = Needs(rawValue: 1 << 19)
   /// Each log that a state lists was read, so that a state without one has left the log as it was.
   package static let everyLog = Needs(rawValue: 1 << 26)
+  /// No line about an election was cut short.
+  package static let wholeLines = Needs(rawValue: 1 << 27)
   /// A payload is its entry's command, in one form on every server.
   package static let exactCommands = Needs(rawValue: 1 << 20)
   /// The line of a message has the values with which it was sent.
@@ -59,8 +61,6 @@ package struct Needs: OptionSet, Hashable, Sendable {
   package static let wholeStates = Needs(rawValue: 1 << 30)
   /// The run has waited for the steps that were due, so that its end can show a stall.
   package static let fairness = Needs(rawValue: 1 << 31)
-  /// No line about an election was cut short.
-  package static let wholeLines = Needs(rawValue: 1 << 27)
 
   // MARK: - Servers and clusters
 

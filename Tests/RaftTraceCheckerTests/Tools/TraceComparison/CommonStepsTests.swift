@@ -1,3 +1,4 @@
+import RaftExploration
 import RaftModel
 import RaftTraceChecker
 import RaftTraceTestSupport
@@ -15,7 +16,9 @@ struct CommonStepsTests {
   private static let run = StateForms(beginning + "b 1 follower a 0 0 [11]; a 1 leader a 2 0 [11]")
   private static let table = FormatTable()
 
-  private func compare(_ a: [String], _ b: [String], kinds: ComparisonOptions.Kinds = .all) throws
+  private func compare(
+    _ a: [String], _ b: [String], kinds: ComparisonOptions.Kinds = .all, ignoring ignored: Set<EventName> = []
+  ) throws
     -> ComparisonReport
   {
     let sides = try Sides(a: a, b: b).map { lines in
@@ -30,6 +33,7 @@ struct CommonStepsTests {
     }
     var options = ComparisonOptions()
     options.kinds = kinds
+    options.ignoredEvents = ignored
     return TraceComparison(a: sides.a, b: sides.b, options: options).report()
   }
 
@@ -87,6 +91,59 @@ struct CommonStepsTests {
     #expect(report.leftOut.allSatisfy { $0.reason == .shownByStates })
     #expect(Set(report.leftOut.map(\.event)) == [.roleChanged, .voteGranted, .entriesAppended, .committed])
     #expect(report.ownEvents == Sides(a: [], b: []))
+  }
+
+  @Test(arguments: TestScale.seeds(quick: 8, full: 24))
+  func `A trace with messages equals the states on its lines`(seed: UInt64) {
+    var options = SimulationOptions()
+    options.seed = seed
+    options.stepMaximum = 300
+    let model = RaftModel(rules: Raft(), serverCount: 3)
+    let symbols = TraceSymbols()
+    var simulator = Simulator(model, options)
+    var trace = BehaviorTrace(of: model, symbols: symbols)
+    trace.begin(simulator.state)
+    while let step = simulator.next() { trace.record(step) }
+    let states = trace.events.filter { $0.observation.moment == .after && !$0.observation.isEmpty }.map {
+      var state = $0
+      if !state.isStart { state.kind = .observed }
+      return state
+    }
+    let sides = Sides(a: trace.events, b: states).map { events in
+      var steps = ComparedSteps(symbols: symbols)
+      for event in events { steps.append(event, dialect: SourceDialect(), input: 0) }
+      return steps.finish()
+    }
+    var shared = ComparisonOptions()
+    shared.kinds = .shared
+    #expect(sides.b.statesResults(of: sides.a) && !sides.a.statesResults(of: sides.b))
+    #expect(TraceComparison(a: sides.a, b: sides.b, options: shared).report().verdict == .same)
+  }
+
+  @Test(arguments: [
+    (#""applied","index":1"#, #""lastApplied":1"#, #""lastApplied":2"#),
+    (#""snapshotTaken","index":1"#, #""snapshotIndex":1"#, #""snapshotIndex":2"#),
+    (
+      #""configurationInUse","configuration":{"voters":["a","b"]}"#,
+      #""configuration":{"voters":["a","b"]}"#, #""configuration":{"voters":["a"]}"#
+    ),
+    (
+      #""roleChanged","role":"follower","after":{"currentTerm":1}"#, #""role":"follower","currentTerm":1"#,
+      #""role":"follower","currentTerm":9"#
+    ),
+  ])
+  func `A state that no action reaches is a difference`(action: String, reached: String, further: String)
+    throws
+  {
+    let actions = [#"{"server":"a","event":\#(action)}"#]
+    let states = [reached, further].map { #"{"server":"a","event":"observed","after":{\#($0)}}"# }
+    #expect(try compare([states[0]], actions).verdict == .same)
+    #expect(try compare(states, actions).verdict == .differ)
+  }
+
+  @Test(arguments: [EventName.roleChanged, .voteGranted, .entriesAppended, .committed])
+  func `An ignored action makes no difference`(name: EventName) throws {
+    #expect(try compare(Self.run.lines(as: .whole), Self.run.actions, ignoring: [name]).verdict == .same)
   }
 
   @Test func `A handler that prints each assignment takes the same step`() throws {

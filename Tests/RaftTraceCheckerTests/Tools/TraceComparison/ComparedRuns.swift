@@ -15,6 +15,16 @@ extension TestTrace {
     ).report()
   }
 
+  /// The same without the `Stepper`, which may join some lines of a trace that lacks others.
+  func comparedByLines(with other: TestTrace) -> ComparisonReport {
+    let sides = Sides(a: self, b: other).map { trace in
+      var side = ComparedTrace(symbols: trace.symbols)
+      for line in trace.lines { side.append(line.event, dialect: SourceDialect()) }
+      return side
+    }
+    return TraceComparison(a: sides.a, b: sides.b).report()
+  }
+
   private func side(_ wordMaximum: Int) -> ComparedTrace {
     var steps = ComparedSteps(symbols: symbols, wordMaximum: wordMaximum)
     for line in lines { steps.append(line.event, dialect: line.dialect, input: line.input) }

@@ -84,12 +84,13 @@ struct ComparisonPropertyTests {
     let trace = SimulatedCluster.run(seed: seed)
     var other = trace
     other.lines = trace.lines.filter { _ in !random.isOnce(in: 4) }
-    let report = trace.compared(with: other)
+    let report = trace.comparedByLines(with: other)
     let own = report.servers.reduce(Sides(a: 0, b: 0)) {
       Sides(a: $0.a + $1.ownCount.a, b: $0.b + $1.ownCount.b)
     }
     #expect(own == Sides(a: trace.lines.count - other.lines.count, b: 0), "seed \(seed)")
     #expect(report.verdict == (own.a > 0 ? .differ : .same))
+    #expect(trace.compared(with: other).verdict == report.verdict)
   }
 
   @Test("B against A mirrors A against B", arguments: TestScale.sample(seeds, quick: 5))

@@ -1,7 +1,8 @@
-import RaftTraceChecker
 import Testing
 import TraceFormat
 import TraceRendering
+
+@testable import RaftTraceChecker
 
 @Suite("Sentences of rules")
 struct RuleSentencesTests {
@@ -11,10 +12,18 @@ struct RuleSentencesTests {
     _ rule: Rule, _ expected: ReplayValue? = nil, _ found: ReplayValue? = nil,
     _ shown: Statement = .stopped
   ) -> RuleSentences {
-    Cast().sentences.explanation(
-      of: Finding(
-        group: GroupID(0), step: Witness(position: Self.line, server: Cast.n2, statement: shown),
-        values: Values.breaks(rule, expected: expected, found: found), causes: []))
+    var finding = Finding(
+      group: GroupID(0), step: Witness(position: Self.line, server: Cast.n2, statement: shown),
+      values: Values.breaks(rule, expected: expected, found: found), causes: [])
+    // The replay gives a second vote values of its own.
+    if [.voteIsKept, .grantNeedsVote].contains(rule), case .server(let first?)? = expected,
+      case .server(let second?)? = found
+    {
+      finding.values = .votesTwice(first: first, second: second)
+      finding.listedRule = rule
+      finding = finding.taken(by: Cast.n2, in: Term(2))
+    }
+    return Cast().sentences.explanation(of: finding)
   }
 
   private func expectWhole(_ words: RuleSentences) {

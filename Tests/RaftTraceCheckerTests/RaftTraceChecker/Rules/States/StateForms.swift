@@ -238,6 +238,10 @@ extension StateForms.State {
   fileprivate func allActions(after earlier: Self) -> [String] {
     let kept = zip(earlier.log, log).prefix { $0 == $1 }.count
     var events: [String] = []
+    let votesForPeer = vote != nil && vote != server
+    if term > earlier.term, !changesRole(after: earlier), !votesForPeer {
+      events.append(#""roleChanged","role":"\#(role)","after":{"currentTerm":\#(term)}"#)
+    }
     if let vote, vote != server, vote == earlier.vote, term > earlier.term {
       events.append(#""voteGranted","candidate":"\#(vote)","term":\#(term)"#)
     }

@@ -38,11 +38,12 @@ extension ReportFixture {
     var refutation = Finding(
       group: TraceSymbols.defaultGroup,
       step: Witness(position: position, server: n2, statement: .votedForIs(n3, .known(Term(1)))),
-      values: .breaks(.voteIsKept, expected: .server(n1), found: .server(n3)),
+      values: .votesTwice(first: n1, second: n3),
       causes: [
         witness("all.ndjson", 17, "n2", .voted(candidate: n1, Term(1))),
         witness("all.ndjson", 25, "n2", .received(request)),
-      ])
+      ]
+    ).taken(by: n2, in: Term(1))
     var other = refutation
     other.values = .breaks(.restartKeepsVote, expected: .server(n1), found: .server(n3))
     refutation.furtherBreaches = [other]
