@@ -45,8 +45,6 @@ struct LayerChecker {
     let events = events.span
     let dialect = batch.dialect
     let input = batch.source
-    stepper.survey.namesProcesses = batch.namesProcesses
-    rules.replay.note(namesProcesses: batch.namesProcesses)
     consider(items: batch.items)
     for i in events.indices { consider(events[i], dialect: dialect, input: input) }
     for case .gap(let source, _) in batch.items { noteGap(dialect: dialect, input: source) }

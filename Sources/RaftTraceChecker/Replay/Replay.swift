@@ -12,8 +12,6 @@ package struct Replay {
   let symbols: TraceSymbols
   /// Holds all that the rules remember; copies of the replay share it until one of them goes on.
   private var step: ReplayedStep
-  /// Whether the lines name their process, so that those of a killed one are already left out.
-  private var namesProcesses = false
   private var lineCount = 0
   /// By input.
   private var kinds: [Int: ShownKinds] = [:]
@@ -46,8 +44,6 @@ package struct Replay {
     run.quorums[group].unrecordedChange != nil
   }
 
-  package mutating func note(namesProcesses: Bool) { self.namesProcesses = namesProcesses }
-
   mutating func declare(_ configurations: [GroupID: ConfigurationID]) {
     ownRun().quorums.declared = configurations
   }
@@ -72,7 +68,7 @@ package struct Replay {
       run.findings.deviations.add(repeated, at: event)
     }
     step.begin(
-      event, dialect: dialect, kinds: latestKinds, lineCount: lineCount, namesProcesses: namesProcesses)
+      event, dialect: dialect, kinds: latestKinds, lineCount: lineCount)
     step.enter(slot: slot, input: input, from: &carried)
     defer { step.leave(to: &carried) }
     let rules = EventRules(step: step)

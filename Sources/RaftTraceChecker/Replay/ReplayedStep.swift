@@ -22,8 +22,6 @@ final class ReplayedStep {
   private(set) var prior = TrackedState()
   private(set) var isCorrected = false
   private(set) var uncorrectedMessage: Message?
-  /// Whether the lines name their process, so that those of a killed one are already left out.
-  private(set) var namesProcesses = false
   private(set) var carried = CarriedState()
 
   var answered: [OpenRequest] = []
@@ -36,16 +34,13 @@ final class ReplayedStep {
   /// Whether the user has declared the voters of any group.
   var hasDeclaredVoters: Bool { !run.quorums.declared.isEmpty }
 
-  func begin(
-    _ event: TraceEvent, dialect: SourceDialect, kinds: ShownKinds, lineCount: Int, namesProcesses: Bool
-  ) {
+  func begin(_ event: TraceEvent, dialect: SourceDialect, kinds: ShownKinds, lineCount: Int) {
     self.event = event
     groupNumber = Int(event.group.rawValue)
     self.dialect = dialect
     needs = dialect.needs
     self.kinds = dialect.isComplete ? kinds : ShownKinds()
     self.lineCount = lineCount
-    self.namesProcesses = namesProcesses
     isState = event.isState(in: dialect)
     isCorrected = false
     if !answered.isEmpty { answered = [] }

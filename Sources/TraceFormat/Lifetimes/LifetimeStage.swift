@@ -5,8 +5,6 @@ package protocol EventSource {
   var dialect: SourceDialect { get }
   /// The declarations, gaps and notes that come with the events.
   var items: [TraceItem] { get }
-  /// Whether every event names its process, so that those of killed processes have been dropped.
-  var namesProcesses: Bool { get }
 }
 
 /// The source of events that come from no file.
@@ -14,7 +12,6 @@ package struct DirectSource: EventSource {
   package let source: Int
   package let dialect: SourceDialect
   package let items: [TraceItem]
-  package var namesProcesses: Bool { false }
 
   package init(source: Int = 0, dialect: SourceDialect, items: [TraceItem] = []) {
     self.source = source

@@ -132,6 +132,7 @@ struct NativeHeader: Hashable {
       case .isExcerpt: if try scanner.boolean(line) { dialect.isExcerpt = true }
       case .isPrinted: dialect.defaults = try scanner.boolean(line) ? .ofPrints : .ofRecords
       case .isMapped: dialect.isFromUnknownSystem = try scanner.boolean(line)
+      case .namesProcesses: dialect.namesProcesses = try scanner.boolean(line)
       case .isOrdered: dialect.isOrdered = try scanner.boolean(line)
       case .showsMessages: dialect.showsMessages = try scanner.boolean(line)
       case .divergences: dialect.divergences = try divergenceSet(&scanner, line)
@@ -160,6 +161,7 @@ struct NativeHeader: Hashable {
     if dialect.isExcerpt, !isExcerpt { json.member("isExcerpt", true) }
     if dialect.defaults == .ofPrints { json.member("isPrinted", true) }
     if dialect.isFromUnknownSystem { json.member("isMapped", true) }
+    if dialect.namesProcesses { json.member("namesProcesses", true) }
     if dialect.isOrdered { json.member("isOrdered", true) }
     if dialect.showsMessages { json.member("showsMessages", true) }
     if !dialect.divergences.isEmpty {

@@ -124,7 +124,7 @@ enum ActionKey: UInt8, NativeKey {
 /// The keys of the header's dialect.
 enum DialectKey: UInt8, NativeKey {
   case durability, configurationUse, isComplete, reusesIdentities, mixesClusters, isOrdered, showsMessages
-  case divergences, coverage, isGuess, isExcerpt, isPrinted, isMapped
+  case divergences, coverage, isGuess, isExcerpt, isPrinted, isMapped, namesProcesses
 
   static var title: String { "a key of the dialect" }
 }

@@ -6,6 +6,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
   /// The dialect of the source that the latest batch came from.
   package var dialect: SourceDialect {
     var dialect = directives.dialect
+    if tally.events > 0, !hasLineWithoutProcess { dialect.namesProcesses = true }
     // A message from a killed process may still arrive, but its send event was skipped.
     if tally.linesOfOtherProcesses > 0, dialect.isComplete { dialect.isOrdered = false }
     if !steps.isProven { dialect.isOrdered = false }
@@ -51,7 +52,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
   private var isIntact = true
   /// Whether the header denies an order, until a line names its process.
   private var mayBeShared = false
-  package private(set) var namesProcesses = true
+  private var hasLineWithoutProcess = false
   /// A line that was parsed and belongs to the next batch.
   private var pending: Record?
 
@@ -187,7 +188,7 @@ package struct NativeTraceReader: TraceReader, SectionedReader {
         "a server that goes on after another header",
         expected: "its start, because a header begins a new run; a server that restarts must not write one")
     }
-    if parser.process == nil { namesProcesses = false }
+    if parser.process == nil { hasLineWithoutProcess = true }
     if mayBeShared, parser.process != nil { noteSharing() }
     guard processes.accepts(lastOf: events, of: parser.process) else {
       events.removeLast()

@@ -2,10 +2,4 @@
 package protocol SectionedReader {
   /// The number, within the file, of the source of the latest batch.
   var section: Int { get }
-  /// Whether every event so far has named its process.
-  var namesProcesses: Bool { get }
-}
-
-extension SectionedReader {
-  package var namesProcesses: Bool { false }
 }

@@ -312,8 +312,6 @@ public struct TraceInput {
     package internal(set) var items: [TraceItem] = []
     /// The logs of the whole input; its last batch has them.
     var logs: [KeptLog] = []
-    /// Whether every event names its process, so that the reader has dropped those of killed processes.
-    package internal(set) var namesProcesses = false
     /// Whether the events have waited for their lifetimes, so that no reading can overlap their analysis.
     var hasWaited = false
   }
@@ -409,7 +407,7 @@ public struct TraceInput {
     guard let lifetimes, lifetimes != ClusterLifetimes(), let last = stagedBatch else { return nil }
     return Batch(
       file: last.file, source: last.source, dialect: last.dialect, items: [.note(.lifetimes(lifetimes))],
-      namesProcesses: last.namesProcesses, hasWaited: true)
+      hasWaited: true)
   }
 
   /// Appends the next events as `read` does, but before they have their lifetimes.
@@ -430,7 +428,6 @@ public struct TraceInput {
     let file = sources[next].head ?? next
     var batch = Batch(file: file, source: file)
     if sources[next].isSectioned, let reader = sources[next].reader as? any SectionedReader {
-      batch.namesProcesses = reader.namesProcesses
       batch.source = number(ofSection: reader.section, in: file)
     } else {
       for line in sources[next].reader.tally.assumedStarts.dropFirst(files[next].tally.assumedStarts.count) {

@@ -248,6 +248,11 @@ struct StoredItemTests {
     #expect(text.contains(#""directive":"log""#) && !text.contains("jdoe"), "\(text)")
   }
 
+  @Test func `A conversion remembers that no line is of a killed process`() throws {
+    let files = try stored("Verdict/ImplementationTraces/term-lost-in-named-process.ndjson")
+    #expect(try commonVerdict(of: files) == .violates)
+  }
+
   @Test func `A conversion says before its first event that it comes from logs`() throws {
     let text = try stored("Input/UnreadableLines/n2.log").converted().files[0].text
     let beginning = text.split(separator: "\n").prefix { !$0.contains(#""event":"#) }

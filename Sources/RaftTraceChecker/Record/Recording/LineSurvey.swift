@@ -1,7 +1,5 @@
 /// Finds the lines which show that an input is not the whole record of one run.
 struct LineSurvey {
-  /// Whether the current batch names its processes, so that the reader has already dropped the lines of killed ones.
-  var namesProcesses = false
   private(set) var lineCount = 0
   private var killedInstances = KilledInstances()
   private var separateRuns = SeparateRuns()
@@ -32,7 +30,9 @@ struct LineSurvey {
 
   /// Takes in a line again that shows what a server did.
   mutating func consider(change line: SourceLine, slot: Int) {
-    if !namesProcesses { killedInstances.consider(line.event, slot: slot, dialect: line.dialect) }
+    if !line.dialect.needs.grants(.oneProcess) {
+      killedInstances.consider(line.event, slot: slot, dialect: line.dialect)
+    }
     if line.event.appendsEntryZero, !line.dialect.needs.grants(.firstIndex) {
       entryZero[line.event.group] = entryZero[line.event.group] ?? line.event.position
     }

@@ -12,7 +12,7 @@ struct Restarts: StepReader {
     transitions.leaveLeadership()
     let next = step.run.blankProcess.copy()
     next.handling.hasUnknownEffect = false
-    let mayLeaveStrays = !step.namesProcesses && !isComplete
+    let mayLeaveStrays = !needs.grants(.oneProcess) && !isComplete
     next.appliedEntries = process.appliedEntries.afterRestart(
       commit: mayLeaveStrays ? max(lasting.commitBounds.learned, lasting.commitBounds.own) : .zero)
     if storesAtOnce, !dialect.reusesIdentities { next.enteredTerm = process.enteredTerm }

@@ -6,6 +6,7 @@ extension SourceDialect {
     if isGuess { needs[.wording] = .open }
     addCompleteness(to: &needs)
     if showsMessages { needs[.plainValues] = .granted }
+    if namesProcesses { needs[.oneProcess] = .granted }
     guard mixesClusters || reusesIdentities else { return needs }
 
     // Operators set up, replace and restore servers, whose logs are not written to be checked.

@@ -46,6 +46,7 @@ extension SourceDialect {
     mixesClusters = dialects.contains(where: \.mixesClusters)
     isOrdered = dialects.count == 1 && first.isOrdered
     showsMessages = dialects.allSatisfy(\.showsMessages)
+    namesProcesses = dialects.allSatisfy(\.namesProcesses)
     isExcerpt = dialects.contains(where: \.isExcerpt)
     if dialects.allSatisfy({ $0.defaults == first.defaults }) { defaults = first.defaults }
     isGuess = dialects.contains(where: \.isGuess)

@@ -58,6 +58,8 @@ public struct SourceDialect: Hashable, Sendable {
   package var defaults = SourceNeeds.Defaults.ofRecords
   /// Whether a guess or a user's mapping has read the lines, so that it is unknown which steps their program logs.
   package var isFromUnknownSystem = false
+  /// Whether each line has named its process, so that a reader has left out those of killed processes.
+  package var namesProcesses = false
   /// What the source's implementation does differently from Figure 2.
   package var divergences: DivergenceSet = []
 
