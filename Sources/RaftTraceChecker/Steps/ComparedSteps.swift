@@ -1,4 +1,4 @@
-/// Turns the lines of a trace into the steps that `diff` compares, which are those that a check judges.
+/// Turns the lines of a trace into the steps that `diff` compares.
 package struct ComparedSteps {
   private struct Collector: StepConsumer {
     var trace: ComparedTrace
@@ -21,7 +21,8 @@ package struct ComparedSteps {
   private var collector: Collector
 
   package init(symbols: TraceSymbols, wordMaximum: Int = ComparedTrace.wordMaximum) {
-    stepper = Stepper(symbols: symbols)
+    // A further truncation is a difference, even where a check would excuse it.
+    stepper = Stepper(symbols: symbols, joinsHalfSteps: false)
     collector = Collector(trace: ComparedTrace(symbols: symbols, wordMaximum: wordMaximum))
   }
 

@@ -17,9 +17,11 @@ struct Stepper {
   /// Says which values last from one step to the next.
   var changes = RecordedChanges()
 
-  init(symbols: TraceSymbols) {
+  /// - Parameter joinsHalfSteps: whether actions that may make one legal step are put in its order, or dropped.
+  init(symbols: TraceSymbols, joinsHalfSteps: Bool = true) {
     self.symbols = symbols
     slots = ServerSlots(symbols: symbols)
+    joiner.joinsHalfSteps = joinsHalfSteps
   }
 
   /// The lines that may be the first of a step, although they were passed on by themselves.

@@ -12,6 +12,8 @@ struct StepJoiner {
   private static let heldMaximum = 4096
   private static let habitMaximum = 256
 
+  /// If false, only the lines of assignments are joined.
+  var joinsHalfSteps = true
   private var assignments = AssignmentJoiner()
   /// By slot.
   private var open: [Int: OpenStep] = [:]
@@ -77,7 +79,8 @@ struct StepJoiner {
   private func halfStep(begunBy event: TraceEvent, _ dialect: SourceDialect, after state: inout CarriedState)
     -> (any HalfStep)?
   {
-    guard event.observation.moment == .after, !dialect.needs.grants(.wholeSteps) else { return nil }
+    guard joinsHalfSteps, !dialect.needs.grants(.wholeSteps) else { return nil }
+    guard event.observation.moment == .after else { return nil }
     guard event.name != .messageSent, event.name != .messageReceived, event.name != .applied else {
       return nil
     }

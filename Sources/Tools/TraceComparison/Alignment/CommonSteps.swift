@@ -79,6 +79,8 @@ struct CommonSteps {
   private func showsInState(_ side: ComparedSide) -> Bool {
     let other = cursors[side.other]
     if effect(ofNextActionOn: side, in: other.nextState) != .isOther { return true }
+    // The `Stepper` joins a state in the middle of a campaign with the next one.
+    if cursors[side].beginsPoll, other.use == .state, other.gains(.role) { return true }
     return effect(ofNextActionOn: side, in: other.latestState) != .isOther && reachesOtherSide(side)
   }
 

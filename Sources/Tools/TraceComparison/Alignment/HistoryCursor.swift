@@ -42,6 +42,12 @@ struct HistoryCursor {
     read()
   }
 
+  /// Whether the next line begins a campaign without raising the term, as a poll for pre-votes does (dissertation §9.6).
+  var beginsPoll: Bool {
+    let polls = after.role == .known(.candidate) || after.role == .known(.preCandidate)
+    return polls && after.role != before.role && after.term.isKnown && after.term == before.term
+  }
+
   /// Whether the next line gives a column a value that takes an action, unlike those of a restart or of a new term.
   func gains(_ column: ComparedColumn) -> Bool {
     let hasNewTerm = after.term != before.term
@@ -62,13 +68,20 @@ struct HistoryCursor {
 
   private mutating func findNextState() {
     guard uses.joinsActions else { return }
-    nextState = (next..<history.count).first { history.shape($0).name == .observed }
+    nextState = (next..<history.count).first { use(ofLine: $0) == .state }
+  }
+
+  /// The events of a model's step share a line, and a state among them shows only a part of that step.
+  private func use(ofLine number: Int) -> LineUses.Use {
+    let use = uses[history.shape(number).name]
+    guard use == .state, number + 1 < history.count else { return use }
+    return history.position(number + 1) == history.position(number) ? .oneSided : use
   }
 
   /// Moves on to a line that may be compared.
   private mutating func read() {
     while next < history.count {
-      use = uses[history.shape(next).name]
+      use = use(ofLine: next)
       if uses.joinsActions { follow() }
       // A line that is not compared may still reach a state.
       if uses.joinsActions || use == .line { return }

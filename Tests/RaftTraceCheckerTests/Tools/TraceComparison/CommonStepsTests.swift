@@ -146,6 +146,22 @@ struct CommonStepsTests {
     #expect(try compare(Self.run.lines(as: .whole), Self.run.actions, ignoring: [name]).verdict == .same)
   }
 
+  @Test func `A truncation is a difference, even if the entry is appended again`() throws {
+    let beginning = "b 0 follower - 0 0 [] restart; b 1 follower a 0 0 [1]; "
+    let kept = StateForms(beginning + "b 1 follower a 0 0 [1]").actions
+    let rewritten = StateForms(beginning + "b 1 follower a 0 0 []; b 1 follower a 0 0 [1]").actions
+    #expect(try compare(kept, rewritten).verdict == .differ)
+  }
+
+  @Test func `A state that shares its line with an action is a part of that step`() throws {
+    let step = [
+      #"{"server":"b","event":"observed","after":{"currentTerm":1,"votedFor":null},"at":"m.out:3"}"#,
+      #"{"server":"b","event":"voteGranted","candidate":"a","term":1,"at":"m.out:3"}"#,
+    ]
+    let state = #"{"server":"b","event":"observed","after":{"currentTerm":1,"votedFor":"a"}}"#
+    #expect(try compare([state], step).verdict == .same)
+  }
+
   @Test func `A handler that prints each assignment takes the same step`() throws {
     let header = #"{"format":"raft-trace","version":10,"dialect":{"isComplete":true}}"#
     let start = "a 0 follower - 0 0 [] restart; "
