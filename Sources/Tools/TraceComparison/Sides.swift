@@ -15,10 +15,11 @@ package struct Sides<Value> {
       case .b: b
       }
     }
-    set {
+    // A setter would copy an array for each element that is appended.
+    _modify {
       switch side {
-      case .a: a = newValue
-      case .b: b = newValue
+      case .a: yield &a
+      case .b: yield &b
       }
     }
   }
