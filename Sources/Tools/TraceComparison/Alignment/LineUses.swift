@@ -26,9 +26,9 @@ struct LineUses {
       (0..<history.count).reduce(into: [EventName: Int]()) { $0[history.shape($1).name, default: 0] += 1 }
     }
     let ignored = options.ignoredEvents
-    for side in ComparedSide.allCases where !ignored.contains(.observed) {
-      let stated = histories[side.other].statedFields.subtracting(changedFields[side.other])
-      resultFields[side] = changedFields[side].intersection(stated)
+    // A trace that records some actions may just not have taken the others.
+    for side in ComparedSide.allCases where changedFields[side.other] == [] && !ignored.contains(.observed) {
+      resultFields[side] = changedFields[side].intersection(histories[side.other].statedFields)
     }
     let results = resultFields.a.union(resultFields.b)
     // Display names and diagnostics are not part of the run's behavior.
