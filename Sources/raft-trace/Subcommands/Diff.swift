@@ -108,7 +108,7 @@ struct Diff: Subcommand {
 
   @Option(
     help:
-      "Which kinds of events to compare. all counts a kind that only one trace records as a difference. shared ignores such kinds. auto means shared if the formats differ or one trace has only the states to which the other's actions lead, and all otherwise."
+      "Which kinds of events to compare. all counts a kind that only one trace records as a difference, unless the other has only states and these show its results. shared ignores such kinds. auto means shared if the formats differ or one trace has only the states to which the other's actions lead, and all otherwise."
   )
   var kinds: Kinds = .auto
 
